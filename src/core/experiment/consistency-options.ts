@@ -1,5 +1,5 @@
 import type { ConsistencyOptions } from '../measure/consistency/consistency-meter.ts'
-import type { UpToDateOptions } from '../measure/curves/up-to-date-curve.ts'
+import type { DiskOptions } from '../trace/replica-disks.ts'
 import type { NodeModels } from '../measure/missed-write/write-trail.ts'
 import { nodeIdsOf } from '../model/identity.ts'
 import { completeConfig, type Protocol, type ReplicaSetup } from '../protocol/contract.ts'
@@ -19,6 +19,7 @@ export function consistencyOptions(
     workload: workload.kind,
     accounts: workload.accounts,
     recording,
+    disks: upToDateOptions(experiment, protocol),
     hasAtomicCommit: 'blocked' in notes,
     ...(protocol.id === systemProtocol && { isSystem: true }),
     ...(replicas !== undefined && { replicas: (listener) => replicas(setup, listener) }),
@@ -26,7 +27,7 @@ export function consistencyOptions(
 }
 
 /** Null if the trace does not show which nodes have a write on disk. */
-export function upToDateOptions(experiment: Experiment, protocol: Protocol): UpToDateOptions | null {
+export function upToDateOptions(experiment: Experiment, protocol: Protocol): DiskOptions | null {
   const { storedWrites, family } = protocol
   if (storedWrites === undefined || experiment.recording === 'light') return null
   return {

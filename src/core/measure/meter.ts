@@ -21,7 +21,8 @@ import { timesOf } from './curves/curve-outages.ts'
 import { ReadCurveLog } from './curves/read-curve.ts'
 import { ServedCurve } from './curves/served-curve.ts'
 import { withinGaps } from './curves/steps.ts'
-import { UpToDateCurve, type UpToDateOptions } from './curves/up-to-date-curve.ts'
+import { UpToDateCurve } from './curves/up-to-date-curve.ts'
+import type { DiskOptions } from '../trace/replica-disks.ts'
 import { DamageCounter } from './damage-count.ts'
 import { DisruptionLog } from './disruption/disruption-log.ts'
 import { excuseOf } from './disruption/excused-requests.ts'
@@ -66,7 +67,7 @@ export interface MeterOptions extends Partial<Baseline> {
   /** If omitted, consistency is not measured. */
   readonly consistency?: ConsistencyOptions
   /** Without it, the nodes that are up to date are not counted. */
-  readonly upToDate?: UpToDateOptions | null
+  readonly upToDate?: DiskOptions | null
   /** Whether the clients begin by sending only the requests that interventions ask for. */
   readonly isTrafficOff?: boolean
   /** Default: true. False if the nodes may count a quorum otherwise than `system` says. */

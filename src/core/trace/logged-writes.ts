@@ -4,7 +4,14 @@ import type { DurableWrite, Key } from '../model/durable.ts'
 import type { ClientId, NodeId } from '../model/identity.ts'
 import type { Message } from '../model/message.ts'
 import { isSameCommand, type LoggedCommand } from './applied-logs.ts'
-import { PerDisk, type FollowedWrite, type StoredWrites, type WriteListener } from './stored-writes.ts'
+import {
+  PerDisk,
+  type FollowedWrite,
+  type Retention,
+  type Survivors,
+  type StoredWrites,
+  type WriteListener,
+} from './stored-writes.ts'
 
 export interface LogSnapshot {
   /** The last entry that it covers. */
@@ -51,7 +58,7 @@ export class LoggedWrites {
   }
 
   /** The members of `StoredWrites` that all logs have in common. */
-  get fold(): Pick<StoredWrites, 'stored' | 'wiped' | 'acknowledged' | 'follow'> {
+  get fold(): Pick<StoredWrites, 'stored' | 'wiped' | 'acknowledged' | 'retentionOf' | 'follow'> {
     return {
       stored: (node, write) => {
         if (write.table === this.#tables.log) this.#onLogWrite(node, write)
@@ -59,6 +66,7 @@ export class LoggedWrites {
       },
       wiped: (node) => void this.#disks.delete(node),
       acknowledged: (write) => this.#listener.expect((node) => this.#holds(node, write)),
+      retentionOf: (write, survivors) => this.#retentionOf(write, survivors),
       follow: (write) => this.#follow(write),
     }
   }
@@ -72,6 +80,14 @@ export class LoggedWrites {
       commands.set(index, command)
       if (command !== null) this.#place(index, command)
     } else if (!isSameCommand(known, command)) this.#forkIndex = Math.min(this.#forkIndex, index)
+  }
+
+  /** The others take over the leader's log. Without a leader, any disk that has the write may yet prevail. */
+  #retentionOf(write: LoggedCommand, { leader, survives }: Survivors): Retention | null {
+    if (leader !== null) return this.#holds(leader, write) ? 'kept' : 'gone'
+    const held = [...this.#disks.keys()].filter(survives).map((node) => this.#holds(node, write))
+    if (!held.includes(true)) return 'gone'
+    return held.includes(false) ? null : 'kept'
   }
 
   #holds(node: NodeId, command: LoggedCommand): boolean {

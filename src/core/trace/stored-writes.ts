@@ -20,6 +20,19 @@ export interface WriteListener {
   undetermined(): void
 }
 
+/**
+ * What becomes of a write once the replicas have caught up. `kept`: they have it, or a write that was meant to replace
+ * it. `gone`: they lack it. `discarded`: last-writer-wins has dropped it for a write whose writer had not seen it.
+ */
+export type Retention = 'kept' | 'gone' | 'discarded'
+
+export interface Survivors {
+  /** The latest leader, if its disk is intact. */
+  readonly leader: NodeId | null
+  /** False for a node that is gone for good, or cannot read its disk. */
+  readonly survives: (node: NodeId) => boolean
+}
+
 /** A protocol's fold over a full recording. */
 export interface StoredWrites {
   /** The nodes that should hold writes, whether running or not. */
@@ -30,6 +43,8 @@ export interface StoredWrites {
   wiped(node: NodeId): void
   /** A client was told that its write has succeeded. */
   acknowledged?(write: LoggedCommand, result: Json): void
+  /** For an acknowledged write, by the disks as they are now. Null leaves it to the final reads. */
+  retentionOf?(write: LoggedCommand, survivors: Survivors): Retention | null
   /** Follows one write from its invocation on, whether or not it is ever acknowledged. This explains a wrong read. */
   follow?(write: LoggedCommand): FollowedWrite
   /** If the note says that this read has merged the states of several nodes, those nodes. */

@@ -39,7 +39,7 @@ export async function withBlame<Run extends RunAssessment & ProfiledRun>(
     if (isAboutStaleReads) return (assessment.measures.consistency.staleReads ?? 0) > 0
     return violation.kind === stated?.kind
   }
-  // A write that was lost and one that last-writer-wins has discarded are not the same harm.
+  // The writes that last-writer-wins discards are among the lost ones, unless their clients got no answer.
   const lossCounter =
     (['lostWrites', 'overwrittenWrites'] as const).find(
       (name) => own.count > 0 && run.measures.consistency[name] === own.count,

@@ -585,11 +585,10 @@ describe('the moves and the harm of a re-run', () => {
     expect((await run(experimentFile(name))).why.text).not.toMatch(claim)
   })
 
-  it('does not take a discarded write for the lost one', async () => {
-    // Without the clock skew, the later write survives, and the crashes only make it discard the earlier one.
-    const { dataBlame, why, service } = await run(experimentFile('skewed-clock-loses-write'))
-    expect(dataBlame!.sets).toEqual([['f1']])
-    expect(why.text).not.toMatch(/enough alone/)
+  it('counts a discarded write as lost, whichever of two it is', async () => {
+    // Without the clock skew, the later write survives, and the crashes make it discard the earlier one.
+    const { dataBlame, service } = await run(experimentFile('skewed-clock-loses-write'))
+    expect(dataBlame!.sets).toEqual([['f1'], ['f2', 'f3']])
     // Both nodes are down from 2 to 2.5 s, and the next request is sent at 3 s.
     expect(service.text).toMatch(/^Yes, all 2 on time\. The nodes could not serve from 2\.00 to 2\.50/)
   })

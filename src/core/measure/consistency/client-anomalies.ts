@@ -4,8 +4,7 @@ import type { Operation, TransactionStep, WorkloadId } from '../../model/operati
 import type { EventOf } from '../../trace/event.ts'
 import { CollectionHistory } from './collection-history.ts'
 import { CounterHistory } from './counter-history.ts'
-import type { RollbackTest } from '../../trace/replica-model.ts'
-import type { Access, Call, KeyHistory, Loss, Observation } from './key-history.ts'
+import type { Access, Call, KeyHistory, Loss, Observation, ReplicaEvidence } from './key-history.ts'
 import { RegisterHistory } from './register-history.ts'
 
 /** The data type of each workload's keys; null where a read does not identify the writes that it reflects. */
@@ -61,7 +60,7 @@ export class ClientAnomalies {
   }
 
   invoked({ client, op, operation, seq, timeUs }: EventOf<'invoked'>): void {
-    const call: Call = { client, op, seq, callUs: timeUs, returnUs: Infinity, hasFailed: false }
+    const call: Call = { client, op, operation, seq, callUs: timeUs, returnUs: Infinity, hasFailed: false }
     const parts = partsOf(operation, call)
     this.#open.set(`${client}/${op}`, parts)
     for (const part of parts) {
@@ -99,14 +98,14 @@ export class ClientAnomalies {
   }
 
   /** The losses of the keys for which there is evidence either way. Final reads are invoked at `workUntilUs` or later. */
-  losses(workUntilUs: number, isRolledBack: RollbackTest): Loss[] {
+  losses(workUntilUs: number, replicas: ReplicaEvidence): Loss[] {
     const losses: Loss[] = []
     for (const { history, lastReads } of this.#keys.values()) {
       if (history === null) continue
       const finalReads = [...lastReads.values()]
         .filter(({ read }) => read.callUs >= workUntilUs)
         .sort((a, b) => a.read.seq - b.read.seq)
-      const loss = history.loss(finalReads, isRolledBack)
+      const loss = history.loss(finalReads, replicas)
       if (finalReads.length > 0 || loss.calls.length > 0) losses.push(loss)
     }
     return losses

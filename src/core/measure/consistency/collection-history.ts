@@ -1,7 +1,6 @@
 import type { Json } from '../../base/json.ts'
 import { mapKeyOf, type MapKey } from '../../base/map-key.ts'
-import type { RollbackTest } from '../../trace/replica-model.ts'
-import type { Access, Call, KeyHistory, Loss, Observation } from './key-history.ts'
+import type { Access, Call, KeyHistory, Loss, Observation, ReplicaEvidence } from './key-history.ts'
 
 /** Selects which of the final reads after a write must miss the write for it to count as lost. */
 export type LossRule = 'every' | 'any' | 'last'
@@ -51,15 +50,23 @@ export class CollectionHistory implements KeyHistory<CollectionRead> {
     return Array.isArray(values) ? this.#observe(values, call) : null
   }
 
-  loss(finalReads: readonly CollectionRead[], isRolledBack: RollbackTest): Loss {
+  loss(finalReads: readonly CollectionRead[], { isRolledBack, retentionOf }: ReplicaEvidence): Loss {
     if (finalReads.length === 0 && isRolledBack === null) return { calls: [] }
-    const isLost = (write: Call): boolean => {
+    const isMissedAtEnd = (write: Call): boolean => {
       const later = finalReads.filter(({ read }) => write.returnUs < read.callUs)
       const deciding = this.#rule === 'last' ? later.slice(-1) : later
       const missing = deciding.filter(({ missed }) => missed.has(write)).length
       return missing > 0 && (this.#rule === 'any' || missing === deciding.length)
     }
-    return { calls: [...this.#everMissed].filter((write) => isLost(write) || isRolledBack?.(write) === true) }
+    const missed = [...this.#everMissed].filter(
+      (write) => retentionOf(write) !== 'kept' && (isMissedAtEnd(write) || isRolledBack?.(write) === true),
+    )
+    // A deposed leader may still return an element that the others lack.
+    const gone = [...this.#live]
+      .filter(({ removals }) => removals.every(({ call }) => call.hasFailed))
+      .flatMap(({ additions }) => (additions.length === 1 ? additions : []))
+      .filter((write) => finalReads.length > 0 && write.returnUs < Infinity && retentionOf(write) === 'gone')
+    return { calls: [...new Set([...missed, ...gone])] }
   }
 
   #element(value: Json): Element {

@@ -3,6 +3,7 @@ import type { WorkloadId } from '../../model/operation.ts'
 import { systemNoteOf } from '../../model/external/system-note.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import type { Recording } from '../../trace/recording.ts'
+import type { DiskOptions } from '../../trace/replica-disks.ts'
 import type { ReplicaListener, ReplicaModel } from '../../trace/replica-model.ts'
 import { ClientAnomalies, dataTypes, systemDataTypes } from './client-anomalies.ts'
 import {
@@ -13,6 +14,7 @@ import {
 } from './consistency.ts'
 import { Divergence } from './divergence.ts'
 import { InDoubt } from './in-doubt.ts'
+import { KeptWrites } from './kept-writes.ts'
 import type { Loss } from './key-history.ts'
 import { UnreadableKeys } from './unreadable-keys.ts'
 import { resultTestOf, wrongReadKindOf, type JudgedRead, type ResultTest } from './wrong-reads.ts'
@@ -24,6 +26,8 @@ export interface ConsistencyOptions {
   readonly accounts?: number | undefined
   readonly recording?: Recording
   readonly replicas?: (listener: ReplicaListener) => ReplicaModel
+  /** Without it, the final reads decide whether a write is lost. */
+  readonly disks?: DiskOptions | null
   readonly hasAtomicCommit?: boolean
   /** Whether an adapter ran the system. Its final reads begin when the cluster has settled. */
   readonly isSystem?: boolean
@@ -39,6 +43,7 @@ export class ConsistencyMeter {
   /** Each client's latest operation, if there is an `#onRead`. */
   readonly #invoked = new Map<ClientId, EventOf<'invoked'>>()
   readonly #divergence: Divergence | null
+  readonly #kept: KeptWrites | null
   readonly #inDoubt: InDoubt | null
   readonly #unreadable = new UnreadableKeys()
   readonly #isReplicaStateOmitted: boolean
@@ -58,7 +63,7 @@ export class ConsistencyMeter {
   #settledUs: number | null
 
   constructor(
-    { workload, accounts, recording, replicas, hasAtomicCommit, isSystem }: ConsistencyOptions,
+    { workload, accounts, recording, replicas, disks, hasAtomicCommit, isSystem }: ConsistencyOptions,
     windowUs: number,
     onRead?: (read: JudgedRead, nowUs: number) => void,
   ) {
@@ -73,6 +78,7 @@ export class ConsistencyMeter {
     // A light recording omits the notes that report them.
     this.#countsOverwrites = recording !== 'light' && (workload === 'register' || workload === 'kv')
     this.#divergence = replicas === undefined || recording === 'light' ? null : new Divergence(replicas)
+    this.#kept = disks && dataType !== null ? new KeptWrites(disks) : null
     this.#inDoubt = hasAtomicCommit === true ? new InDoubt() : null
   }
 
@@ -85,6 +91,7 @@ export class ConsistencyMeter {
   observe(event: TraceEvent): void {
     const { kind, timeUs } = event
     this.advance(timeUs)
+    this.#kept?.observe(event)
     if (kind === 'invoked') {
       this.#unreadable.invoked(event)
       if (this.#onRead !== undefined) this.#invoked.set(event.client, event)
@@ -146,10 +153,15 @@ export class ConsistencyMeter {
 
   /** The lost writes, key by key; empty while there is no evidence either way. */
   losses(workUntilUs: number): Loss[] {
-    const isRolledBack = this.#reliableDivergence()?.model.rollbackTest?.() ?? null
+    const replicas = this.#reliableDivergence()?.model
+    const isRolledBack = replicas?.rollbackTest?.() ?? null
     const finalReadsUs = this.#settledUs ?? workUntilUs
     if (this.#clients === null || (this.#nowUs < finalReadsUs && isRolledBack === null)) return []
-    return this.#clients.losses(finalReadsUs, isRolledBack)
+    const kept = this.#nowUs < finalReadsUs ? null : this.#kept
+    return this.#clients.losses(finalReadsUs, {
+      isRolledBack,
+      retentionOf: (write) => (replicas && kept?.retentionOf(write, replicas)) ?? null,
+    })
   }
 
   #reliableDivergence(): Divergence | null {

@@ -13,7 +13,8 @@ export interface Consistency {
   readonly staleReadAgeMsMax: number | null
   readonly staleReadAgeMsMean: number | null
   /**
-   * Acknowledged writes that the final reads miss, or that a read missed and every replica has rolled back.
+   * Acknowledged writes that the replicas lack once they have caught up, or that last-writer-wins has discarded. Where
+   * the disks are not known, those that the final reads miss.
    * For counters: the fewest increments that account for `lostAmount`.
    */
   readonly lostWrites: number | null

@@ -2,11 +2,13 @@ import type { Json } from '../../base/json.ts'
 import type { ClientId } from '../../model/identity.ts'
 import type { Operation } from '../../model/operation.ts'
 import type { RollbackTest } from '../../trace/replica-model.ts'
+import type { Retention } from '../../trace/stored-writes.ts'
 
 /** An operation in real time. It precedes another if its `returnUs` is less than the other's `callUs`. */
 export interface Call {
   readonly client: ClientId
   readonly op: number
+  readonly operation: Operation
   /** The `seq` of the operation's `invoked` event. */
   readonly seq: number
   readonly callUs: number
@@ -26,6 +28,13 @@ export interface Observation {
   readonly staleSinceUs: number | null
 }
 
+/** What the replicas show about a write. It outranks the final reads, which a lagging replica may have answered. */
+export interface ReplicaEvidence {
+  readonly isRolledBack: RollbackTest
+  /** Null where the disks are not known, or do not decide it. */
+  readonly retentionOf: (write: Call) => Retention | null
+}
+
 /** The lost writes of one key. */
 export interface Loss {
   /** One call per lost write: the write itself or, for a counter, the final read that shows the loss. */
@@ -41,5 +50,5 @@ export interface KeyHistory<O extends Observation = Observation> {
   /** Called once the operation has succeeded or failed. Returns an observation if it read the key. */
   complete(access: Access, call: Call, result: Json): O | null
   /** `finalReads` are in order of invocation. */
-  loss(finalReads: readonly O[], isRolledBack: RollbackTest): Loss
+  loss(finalReads: readonly O[], replicas: ReplicaEvidence): Loss
 }

@@ -1,8 +1,7 @@
 import { countWhile } from '../../base/count-while.ts'
 import type { Json } from '../../base/json.ts'
 import { mapKeyOf, type MapKey } from '../../base/map-key.ts'
-import type { RollbackTest } from '../../trace/replica-model.ts'
-import type { Access, Call, KeyHistory, Loss, Observation } from './key-history.ts'
+import type { Access, Call, KeyHistory, Loss, Observation, ReplicaEvidence } from './key-history.ts'
 
 /** One write of a value. */
 interface Version {
@@ -20,6 +19,8 @@ interface RegisterRead extends Observation {
   /** The latest time at which the returned value may have been written. */
   readonly writtenByUs: number
   readonly replacedBy: Call | null
+  /** The write of the returned value, if there was only one. */
+  readonly source: Version['write'] | null
 }
 
 /**
@@ -51,13 +52,16 @@ export class RegisterHistory implements KeyHistory<RegisterRead> {
     return access.f === 'cas' ? this.#observe(access.from, call, call) : null
   }
 
-  loss(finalReads: readonly RegisterRead[], isRolledBack: RollbackTest): Loss {
-    if (this.#staleReads.size === 0 || (finalReads.length === 0 && isRolledBack === null))
-      return { calls: [] }
+  loss(finalReads: readonly RegisterRead[], { isRolledBack, retentionOf }: ReplicaEvidence): Loss {
     const staleReads = [...this.#staleReads.values()]
     const isLost = (write: Call): boolean => {
+      const retention = retentionOf(write)
+      if (retention === 'kept') return false
+      if (retention === 'discarded') return true
       const later = finalReads.filter(({ read }) => write.returnUs < read.callUs)
       if (later.length > 0 && later.every((read) => misses(read, write))) return true
+      // A deposed leader may still return the write. It is lost unless a later write has replaced it.
+      if (retention === 'gone' && later.some(({ source }) => source === write)) return true
       return isRolledBack?.(write) === true && staleReads.some((read) => misses(read, write))
     }
     return { calls: this.#acknowledged.map(({ write }) => write).filter(isLost) }
@@ -87,7 +91,8 @@ export class RegisterHistory implements KeyHistory<RegisterRead> {
       this.#acknowledged[countWhile(this.#acknowledged, (entry) => entry.callUsMax <= writtenByUs)]
     const sinceUs = Math.min(newer?.write.returnUs ?? Infinity, replacedBy?.returnUs ?? Infinity)
     const isStale = sinceUs < read.callUs
-    const observation = { read, writtenByUs, replacedBy, staleSinceUs: isStale ? sinceUs : null }
+    const source = soleSource?.write ?? null
+    const observation = { read, writtenByUs, replacedBy, source, staleSinceUs: isStale ? sinceUs : null }
     if (isStale && read.callUs > (this.#staleReads.get(writtenByUs)?.read.callUs ?? -1))
       this.#staleReads.set(writtenByUs, observation)
     return observation

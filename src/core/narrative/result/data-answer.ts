@@ -53,7 +53,7 @@ export const dataRules: readonly Rule<Findings, Statement>[] = [
       says: 'No, 2 writes discarded.',
     },
     apply: ({ consistency: { overwrittenWrites = 0, lostWrites } }) =>
-      overwrittenWrites > (lostWrites ?? 0)
+      overwrittenWrites > 0 && overwrittenWrites >= (lostWrites ?? 0)
         ? counted('lost', 'overwritten', overwrittenWrites, textFor('data.overwritten.detail'))
         : null,
   },

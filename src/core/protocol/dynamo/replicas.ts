@@ -14,6 +14,7 @@ import type { ReplicaListener, ReplicaModel } from '../../trace/replica-model.ts
 import { PerDisk, type StoredWrites, type WriteListener } from '../../trace/stored-writes.ts'
 import type { ReplicaSetup } from '../contract.ts'
 import { requestId } from './coordinator.ts'
+import { parseHintKey } from './durability.ts'
 import { followWrite } from './followed-write.ts'
 import type { DynamoNote } from './messages.ts'
 
@@ -37,6 +38,9 @@ export function storedWrites(setup: ReplicaSetup, listener: WriteListener): Stor
   const disks = new PerDisk(() => new Map<Key, Siblings>())
   /** By request, the writes that have their quorum, until the client learns of it. */
   const complete = new Map<string, DynamoNote & { kind: 'stored' }>()
+  /** By request, the versions of the acknowledged writes. */
+  const acknowledged = new Map<string, DynamoNote & { kind: 'stored' }>()
+  const hints = new PerDisk(() => new Map<Key, Siblings>())
   const dots = new Set<string>()
   const owners = new Set<NodeId>()
   return {
@@ -52,17 +56,22 @@ export function storedWrites(setup: ReplicaSetup, listener: WriteListener): Stor
       dots.add(name)
     },
     stored(node, write) {
-      if (write.table !== 'versions') return
-      const disk = disks.of(node)
+      if (write.table !== 'versions' && write.table !== 'hints') return
       const siblings = write.kind === 'put' ? withValues(write.value as unknown as Siblings) : []
+      if (write.table === 'hints') return void hints.of(node).set(write.key, siblings)
+      const disk = disks.of(node)
       if (!covers(siblings, disk.get(write.key) ?? [])) listener.lost(node)
       disk.set(write.key, siblings)
     },
-    wiped: (node) => void disks.delete(node),
+    wiped(node) {
+      disks.delete(node)
+      hints.delete(node)
+    },
     acknowledged({ client, seq }) {
       const write = complete.get(`${client}/${seq}/w`)
       if (write === undefined) return listener.undetermined()
       complete.delete(write.id)
+      acknowledged.set(write.id, write)
       const { key, dot } = write
       const ownersBefore = owners.size
       for (const node of replicasOf(key)) owners.add(node)
@@ -70,6 +79,19 @@ export function storedWrites(setup: ReplicaSetup, listener: WriteListener): Stor
       listener.expect(
         (node) => !replicasOf(key).includes(node) || hasSeen(disks.of(node).get(key) ?? [], dot),
       )
+    },
+    // One replica or hint is enough, because the others merge its versions.
+    retentionOf({ client, seq }, { survives }) {
+      const write = acknowledged.get(`${client}/${seq}/w`)
+      if (write === undefined) return null
+      const copiesOn = (node: NodeId): Siblings[] => [
+        disks.of(node).get(write.key) ?? [],
+        ...[...hints.of(node)].flatMap(([name, siblings]) =>
+          parseHintKey(String(name)).key === write.key ? [siblings] : [],
+        ),
+      ]
+      const copies = setup.nodes.filter(survives).flatMap(copiesOn)
+      return copies.some((siblings) => hasSeen(siblings, write.dot)) ? 'kept' : 'gone'
     },
     follow: (write) => followWrite(write, (node, key) => disks.of(node).get(key) ?? []),
     readQuorum(note, { client, seq }) {

@@ -60,13 +60,16 @@ export function countDamage(run: CheckedRequests, answer: DataAnswer, spans: rea
     last: all.at(-1)!,
     at: (timeUs) => all[countWhile(spans, ({ fromUs }) => fromUs <= timeUs) - 1]!,
   }
+  // Discarded writes are among the lost ones, and are counted once.
+  const { lostWrites, overwrittenWrites = 0 } = run.measures.consistency
+  const areAllDiscarded = overwrittenWrites >= (lostWrites ?? 0)
   // Each of these adds its kind of damage to the rows, and returns from when it has undated damage.
   const undatedFromUs = Math.min(
     countWrongAnswers(run, rows),
     countViolations(run, rows),
-    countLostWrites(run, rows),
+    areAllDiscarded ? nothingUndated : countLostWrites(run, rows),
   )
-  countDiscardedWrites(run, rows)
+  if (areAllDiscarded) countDiscardedWrites(run, rows)
   rows.last.lostKeys = answer.lostKeys.length
   markSafeRows(all, spans, answer, undatedFromUs)
   return all
