@@ -11,7 +11,7 @@ import { protocolInfoOf } from '../core/protocol/protocol-info-of.ts'
 import type { TraceEvent } from '../core/trace/event.ts'
 import { formatText } from '../core/text/format.ts'
 import { problemAt, textFor } from '../core/text/catalogue-text.ts'
-import { overallAnswer } from '../core/report/document.ts'
+import { runAnswer } from '../core/narrative/result/run-answer.ts'
 import { loadCode } from '../drivers/code/load-code.ts'
 import { runnableExperiment } from '../host/experiments/experiment-text.ts'
 import { withBlame } from '../host/run/run-blame.ts'
@@ -34,7 +34,7 @@ export async function experimentResult(file: object): Promise<ExperimentResult> 
   })
   const { verdicts, measures, moveRows, fingerprint } = await withBlame({ ...checked, experiment })
   return {
-    answer: overallAnswer(verdicts),
+    answer: runAnswer({ experiment, measures, verdicts }),
     result: resultText(resultOf({ experiment, measures, verdicts, moveRows, narratedEvents, endUs }), 'en'),
     fingerprint,
     verdicts: verdicts.map(({ check, answer, sentence, promised, applies }) => ({

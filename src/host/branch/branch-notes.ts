@@ -5,7 +5,7 @@ import { choice, id, numberWithin, record, text } from '../../contract/guard/fie
 import { UserError } from '../../contract/user-error.ts'
 import type { RunParent } from '../../core/branch/branch.ts'
 import type { Answer } from '../../core/model/verdict.ts'
-import { overallAnswer } from '../../core/report/document.ts'
+import { runAnswer } from '../../core/narrative/result/run-answer.ts'
 import type { RunRecord } from '../recording/recorded-run.ts'
 import { writeExtras, openRunFile, type RunFile } from '../recording/run-file.ts'
 
@@ -67,7 +67,7 @@ export function noteOf(branch: RunRecord): BranchNote | null {
     atUs: parent.atUs,
     change: parent.change,
     fingerprint: branch.fingerprint,
-    answer: overallAnswer(branch.verdicts),
+    answer: runAnswer(branch),
   }
 }
 

@@ -4,7 +4,7 @@ import { UserError } from '../../contract/user-error.ts'
 import { branchDifference, branchOf } from '../../core/branch/branch.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { dataAnswer } from '../../core/narrative/result/data-answer.ts'
-import { overallAnswer } from '../../core/report/document.ts'
+import { runAnswer } from '../../core/narrative/result/run-answer.ts'
 import type { RunRecord } from '../recording/recorded-run.ts'
 import { openRunFile } from '../recording/run-file.ts'
 import { branchesOf, noteOf, type BranchNote } from './branch-notes.ts'
@@ -67,7 +67,7 @@ function completedNotes(
 }
 
 function outcomeOf(run: RunRecord): Pick<RunBranch, 'answer' | 'data'> {
-  return { answer: overallAnswer(run.verdicts), data: dataAnswer({ ...run, narratedEvents: [] }).state }
+  return { answer: runAnswer(run), data: dataAnswer({ ...run, narratedEvents: [] }).state }
 }
 
 /** A note lacks the user's moves. It has only the answer of the checks, which can hold although data is lost. */

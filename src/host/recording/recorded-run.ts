@@ -8,7 +8,7 @@ import type { ShrunkFrom } from '../../core/debug/shrink/shrink.ts'
 import { injectedBugOf } from '../../core/model/intervention.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import type { Verdict } from '../../core/model/verdict.ts'
-import { documentLabels, overallAnswer, overallTone } from '../../core/report/document.ts'
+import { documentLabels, overallTone } from '../../core/report/document.ts'
 import type { ChosenMoment, RunAbout } from '../../core/report/run-about.ts'
 import { inAllLanguages, type Language } from '../../core/text/language.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
@@ -16,6 +16,7 @@ import type { HistoryOperation } from '../../core/trace/history.ts'
 import type { Trace } from '../../core/trace/trace.ts'
 import { formatText } from '../../core/text/format.ts'
 import { formatHeadline } from '../../core/narrative/result/result-text.ts'
+import { runAnswer } from '../../core/narrative/result/run-answer.ts'
 import { resultOf } from '../../core/narrative/run-summary.ts'
 import { sandboxMoves } from '../../core/report/result/sandbox-moves.ts'
 import { wasSandbox } from '../../core/workload/workload.ts'
@@ -93,7 +94,7 @@ export function summaryOf(run: RunRecord, eventCount: number, majorEvents: Itera
   const { experiment, measures, verdicts } = run
   const { ok, fail, info } = measures.operations
   const { availability, longestOutageMs } = shownMeasures(measures)
-  const answer = overallAnswer(verdicts)
+  const answer = runAnswer(run)
   const decisive = verdicts.find((verdict) => verdict.answer === answer)
   const formatFinding = (language: Language): string =>
     decisive === undefined ? '' : formatText(decisive.sentence, language)

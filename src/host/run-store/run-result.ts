@@ -8,10 +8,10 @@ import { targetText } from '../../core/fault/target-text.ts'
 import { unreachedFaults } from '../../core/fault/unreached-faults.ts'
 import type { Language } from '../../core/text/language.ts'
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
-import type { Answer, Verdict } from '../../core/model/verdict.ts'
+import type { Verdict } from '../../core/model/verdict.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
 import type { ProtocolInfo } from '../../core/protocol/contract.ts'
-import { documentLabels, overallAnswer } from '../../core/report/document.ts'
+import { documentLabels } from '../../core/report/document.ts'
 import { maelstromFigures } from '../../core/report/maelstrom-figures.ts'
 import { labelLines } from '../../core/report/table.ts'
 import { budgetText, reportedBudget } from '../../core/report/budget-text.ts'
@@ -19,6 +19,7 @@ import { injectionTargetText } from '../../core/trace/injection.ts'
 import { refusalTexts } from '../../core/narrative/refusal-text.ts'
 import { formatText } from '../../core/text/format.ts'
 import { resultText } from '../../core/narrative/result/result-text.ts'
+import { runAnswer } from '../../core/narrative/result/run-answer.ts'
 import { summaryText } from '../../core/narrative/summary-text.ts'
 import { checkName, verdictStatement } from '../../core/narrative/verdict-text.ts'
 import type { CheckedRun, RunRecord } from '../recording/recorded-run.ts'
@@ -28,11 +29,6 @@ import { narrativeOfRun } from '../recording/run-narrative.ts'
 export function budgetLine(experiment: RunRecord['experiment'], language: Language): string {
   const text = budgetText(budgetOf(experiment), language)
   return formatText(textFor('terminal.line.budget', { text }), language)
-}
-
-/** The verdict that determines the exit code. */
-export function runAnswer({ verdicts }: RunRecord): Answer {
-  return overallAnswer(verdicts)
 }
 
 /** The command line's JSON output for a run. */

@@ -30,7 +30,7 @@ test('a loss that only Finish would show is unknown in the list and the terminal
   expect(answerOf(run)).toMatch(/^No, .* lost/)
   const { record, trace } = killedRun(run, cutsOf(run)[0]!)
   expect(summaryOf(record, trace.length, trace)).toMatchObject({
-    answer: 'ok',
+    answer: 'unknown',
     data: 'unknown',
     headline: { en: expect.stringContaining('not read back') },
   })
