@@ -1,7 +1,7 @@
 /** A seeded user who watches a simulated textbook cluster, and makes two to six of the moves that its screen offers. */
 import { prng, type Prng } from '../../../src/core/base/prng.ts'
 import { growthProblem, sizeProblem, withAnotherNode } from '../../../src/core/experiment/added-nodes.ts'
-import { experimentFormatOf } from '../../../src/core/experiment/experiment-of.ts'
+import { experimentFormatOf } from '../../../src/core/experiment/experiment-format.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { runSetup } from '../../../src/core/experiment/run-setup.ts'
 import { sandboxOf, textbookCluster } from '../../../src/core/experiment/sandbox.ts'

@@ -492,7 +492,7 @@ describe('what the answer may claim', () => {
       nodes: 5,
       seed: 47,
       durationSeconds: 6,
-      workload: { targeting: 'home' },
+      workload: { targeting: 'home', decrees: 'shared' },
     }
     const violated = checkExperiment(raft([], change)).verdicts.filter(({ answer }) => answer === 'illegal')
     expect(violated.map(({ check }) => check)).toEqual(['P6', 'P7'])

@@ -1,5 +1,5 @@
 /** Simulates a run, and reads its transcript as the host does. */
-import { experimentFormatOf } from '../../../src/core/experiment/experiment-of.ts'
+import { experimentFormatOf } from '../../../src/core/experiment/experiment-format.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { runSetup } from '../../../src/core/experiment/run-setup.ts'
 import type { TranscriptRow } from '../../../src/core/transcript/transcript.ts'

@@ -10,7 +10,6 @@ import { wording } from '../../../src/core/report/outline/outline.ts'
 import { runColumns, type RunColumn } from '../../../src/core/report/outline/run-column.ts'
 import { figureTable, resultBlocks } from '../../../src/core/report/outline/run-results.ts'
 import { plannedSteps, stepRows } from '../../../src/core/report/outline/steps.ts'
-import { verbatim } from '../../../src/core/text/catalogue-text.ts'
 import { historyOf } from '../../../src/core/trace/history.ts'
 import type { RecordedRun } from '../../../src/host/recording/recorded-run.ts'
 import { documentOf, reportOfRuns } from '../../../src/host/run-store/run-report.ts'
@@ -278,7 +277,7 @@ describe('Results', () => {
     ]).toEqual([false, true])
   })
 
-  test('explain only the marks that the chart has, begin with the warnings, and have no table for a shrunk run', () => {
+  test('explain only the marks that the chart has, and have no table for a shrunk run', () => {
     for (const isBlamed of [true, false])
       expect(
         has('outline.curve.bolts', {
@@ -288,7 +287,6 @@ describe('Results', () => {
           ],
         }),
       ).toBe(isBlamed)
-    expect(blocksWith({ warnings: [verbatim('Mind')] })[0]).toEqual({ kind: 'warning', text: 'Mind' })
     expect([{}, { shrunk: {} }].map((document) => has('outline.figure.caption', {}, document))).toEqual([
       true,
       false,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { memberChangesAt } from '../../../src/core/diagram/network-grouping.ts'
-import { experimentFormatOf } from '../../../src/core/experiment/experiment-of.ts'
+import { experimentFormatOf } from '../../../src/core/experiment/experiment-format.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { textbookCluster } from '../../../src/core/experiment/sandbox.ts'
 import { interventionProblem } from '../../../src/core/experiment/validation/intervention-problem.ts'
