@@ -5,6 +5,7 @@ import { KeptReplays } from '../../core/board/kept-replays.ts'
 import { playExperiment, stepwiseView } from '../../core/board/play-view.ts'
 import { studentPuzzle } from '../../core/board/student-puzzle.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
+import { unknownRemark } from '../../core/board/given/typed-rows.ts'
 import { isGivenPlay } from '../../core/lab/board/given-state.ts'
 import { illustrationOf, isDerived, positionPlay } from '../../core/lab/display/illustration.ts'
 import type { Lab, LabStep } from '../../core/lab/lab.ts'
@@ -46,7 +47,7 @@ export function playsApi(builtInLabs: () => readonly Lab[]): ApiSection<'plays'>
       workbenchExperiment((await revisionOf(id, revision, given)).play, state),
     'plays.reach': async (id, given) => {
       if (!isGivenPlay(id)) throw new UserError(textFor('play.unknownPlay', { id }))
-      const reached = await reachGiven(id, given)
+      const reached = unknownRemark(given) ?? (await reachGiven(id, given))
       return 'reason' in reached ? reached : { kind: 'possible', state: homeOf(reached) }
     },
   }

@@ -1,6 +1,10 @@
 /** The words that a typed state may contain, as papers, courses and their Chinese translations write them. */
 
-export const downMark = /[([]?(?:\b(?:down|crashed|dead)\b|宕机|已?崩溃)[)\]]?/i
+export const downWords = ['down', 'crashed', 'dead', 'failed', 'offline']
+export const downMark = new RegExp(
+  String.raw`[([]?(?:\b(?:${downWords.join('|')})\b|宕机|已?崩溃)[)\]]?`,
+  'i',
+)
 /** Names that contain a space. */
 export const longName =
   /^(?:(?:server|node|replica|peer|follower|acceptor|服务器|节点|接受者) ?\d+\b|log (?:index|entry|slot)\b)/i

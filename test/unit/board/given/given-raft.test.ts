@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { violationsOf } from '../../../../src/core/board/goal.ts'
 import { readLogs } from '../../../../src/core/board/given/typed-logs.ts'
+import { unknownRemark } from '../../../../src/core/board/given/typed-rows.ts'
 import { playView } from '../../../../src/core/board/play-view.ts'
 import { scriptMoves } from '../../../../src/core/board/replay.ts'
 import { scriptProblems } from '../../../../src/core/board/script-problem.ts'
@@ -95,9 +96,35 @@ test.each([
   ['semicolons and quotes', '"Server";1;2;3\n"S1";1;1;2\n"S2";1;1;\n"S3";;;\n;;;'],
   ['a fence', '```text\n1 1 2\n1 1\n-\n```'],
   ['numbered nodes', '1: t1 t1 t2\n2: T1 T1\n3: (empty)'],
+  ['a numbered list', '1) 1 1 2\n2)1 1\n3)'],
+  ['numbers with full stops', '1. 1 1 2\n2.\t1\t1\n3. -'],
+  ['numbers in brackets', '(1) 1 1 2\n(2) [1, 1]\n(3)'],
+  ['entries in brackets', '(1) (1) (2)\n(1) (1)\n()'],
+  ['numbered names', 'log[1]: 1 1 2\nlog(S2): 1 1\n(c):'],
   ['nodes out of order', 'n3: -\nn1: 1 1 2\nn2: 1 1'],
 ])('logs are read from text with %s', (_, text) => {
   expect(readLogs(text)).toMatchObject({ logs: [{ log: [1, 1, 2] }, { log: [1, 1] }, { log: [] }] })
+})
+
+test.each([
+  ['S1 (partitioned): 1 1 2\nS2: 1', /^Line 1: the remark “partitioned” .* down, crashed/],
+  ['S1: 1\nS2 (currentTerm=4, votedFor=S1): 1 1', /^Line 2: the remark “currentTerm=4/],
+  ['S1 (not down): 1\nS2: 1', /^Line 1: the remark “not down”/],
+  ['| S1 [term: 4] | 1 |\n| S2 | 1 |', /^Line 1: the remark “term: 4”/],
+])('the typed remark in %j is refused', (text, reason) => {
+  expect(formatText(unknownRemark(text)!.reason, 'en')).toMatch(reason)
+})
+
+test('a number, a mark or a heading is no unknown remark, and a saved lab keeps one as part of the name', () => {
+  const texts = ['index (from 1): 1 2\nlog[1]: 1\nS2 (down): 1\nS3 [1, 2]', ...Object.values(examples)]
+  expect(texts.map(unknownRemark)).toEqual(texts.map(() => null))
+  expect(readLogs('S1 (leader): 1')).toMatchObject({ logs: [{ label: 'S1 leader', log: [1] }] })
+})
+
+test.each(['down', 'failed', 'offline'])('a node that is marked (%s) is not running', (word) => {
+  expect(readLogs(`S1 (${word}): 1 1 2\nS2: 1`)).toMatchObject({
+    logs: [{ label: 'S1', isDown: true }, { isDown: false }],
+  })
 })
 
 test('a first log that counts 1 2 3 is no heading, and a single log is put on three nodes', () => {
