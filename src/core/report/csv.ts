@@ -25,12 +25,12 @@ export function* renderCsv(history: readonly HistoryOperation[]): Generator<stri
       operation.client,
       operation.process,
       f,
-      JSON.stringify(parameters),
+      jsonCell(parameters),
       operation.callUs,
       operation.returnUs ?? '',
       operation.outcome,
-      operation.outcome === 'ok' ? JSON.stringify(operation.value) : '',
-      operation.reason ?? '',
+      operation.outcome === 'ok' ? jsonCell(operation.value) : '',
+      withoutFormula(operation.reason ?? ''),
     ]
     yield csvText([row])
   }
@@ -50,9 +50,17 @@ export function csvText(rows: readonly (readonly (string | number)[])[]): string
   return rows.map((row) => `${row.map((cell) => quoted(String(cell))).join(',')}\r\n`).join('')
 }
 
-/** Prefixes text that a spreadsheet would evaluate as a formula with an apostrophe. */
+/** Where a formula would begin in a spreadsheet that splits at semicolons, tabs or line breaks, whatever the quotes. */
+const formulaStart = /(?:^|[;\t\r\n])(?=[ "]*[=+\-@])/g
+
+/** Puts an apostrophe before each part of a text that a spreadsheet could evaluate as a formula. */
 export function withoutFormula(text: string): string {
-  return /^[=+\-@\t\r]/.test(text) ? `'${text}` : text
+  return text.replace(formulaStart, "$&'")
+}
+
+/** An apostrophe would change the value, which an escape does not. */
+function jsonCell(value: unknown): string {
+  return JSON.stringify(value).replace(/;(?=[ "]*[=+\-@])/g, '\\u003b')
 }
 
 function quoted(cell: string): string {
