@@ -1,5 +1,5 @@
 import { isFolder, joinPath, listFolder, makeFolder, move, parentFolder, remove } from '#platform/files.ts'
-import { freeBytes, lockFolder } from '#platform/folders.ts'
+import { freeBytes, isOpenToOthers, lockFolder } from '#platform/folders.ts'
 import { textFor, type CatalogueText } from '../core/text/catalogue-text.ts'
 import { diskProblem, isDiskFull, withDiskErrors } from '../platform/disk-problem.ts'
 
@@ -46,6 +46,11 @@ export function openDataFolder(path: string): DataFolder {
 /** Null while the folder's disk has room. */
 export function fullDiskProblem(path: string): CatalogueText | null {
   return freeBytes(path) < freeBytesMin ? textFor('file.dataDiskFull', { path }) : null
+}
+
+/** Null if only this account can read the folder. */
+export function openFolderProblem(path: string): CatalogueText | null {
+  return isOpenToOthers(path) ? textFor('file.dataFolderOpen', { path }) : null
 }
 
 /** The folder of the deleted runs that count for a lab. */

@@ -9,7 +9,7 @@ import { codeDraftGuard } from '../contract/guard/code-guard.ts'
 import { validateWith } from '../contract/guard/validate.ts'
 import { storedFormats } from './stored-formats.ts'
 import type { CodePlays } from './code/board-service.ts'
-import { fullDiskProblem, type DataFolder } from './data-folder.ts'
+import { fullDiskProblem, openFolderProblem, type DataFolder } from './data-folder.ts'
 import { DraftStore, validDraft } from './draft-store.ts'
 import { LabProgressStore, type ReplacedWork } from './labs/progress/lab-progress.ts'
 import type { LabRegistry } from './labs/lab-registry.ts'
@@ -52,7 +52,7 @@ export function filesApi(
     name === 'progress' && files.progress.file.restorablePath() === null ? labs.restorableWork() : []
   return {
     'files.problems': async () => [
-      ...[fullDiskProblem(files.folder) ?? []].flat(),
+      ...[fullDiskProblem(files.folder) ?? [], openFolderProblem(files.folder) ?? []].flat(),
       ...[files.settings.file.problem ?? []].flat(),
       ...files.progress.problems,
       ...labs.problems,

@@ -151,7 +151,8 @@ async function testOnce(
   if (test.first === null) return exitCodes.ok
   const destination = out ?? join(defaultDataFolder(), 'counterexamples', `${subject.name}.faultline`)
   if (test.verdict === 'illegal' && (json !== true || out !== undefined)) {
-    withDiskErrors(destination, () => mkdirSync(dirname(destination), { recursive: true }))
+    const mode = out === undefined ? 0o700 : undefined
+    withDiskErrors(destination, () => mkdirSync(dirname(destination), { recursive: true, mode }))
     showStatus(formatText(textFor('source.shrinking'), language))
     // While watching, the signal also means that the file has changed, which makes the failure obsolete.
     const [abandon, interrupt] = command.watch === true ? [signal, undefined] : [undefined, signal]

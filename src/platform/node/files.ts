@@ -94,13 +94,13 @@ export function listFolder(folder: string): string[] {
   return readdirSync(folder)
 }
 
-/** Creates a folder and its missing parents. */
+/** Creates a folder and its missing parents, for this account alone. */
 export function makeFolder(path: string): void {
   // Node's recursive mkdir never returns below an existing folder that allows no subfolders (/proc).
   if (isFolder(path)) return
   const parent = dirname(path)
   if (parent !== path && !existsSync(parent)) makeFolder(parent)
-  mkdirSync(path)
+  mkdirSync(path, 0o700)
 }
 
 export function readText(path: string): string {

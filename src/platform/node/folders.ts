@@ -1,12 +1,12 @@
 /** The data folder and temporary folders, with their locks. */
-import { mkdtempSync, readdirSync, statfsSync, statSync } from 'node:fs'
+import { chmodSync, mkdtempSync, readdirSync, statfsSync, statSync } from 'node:fs'
 import { homedir, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { UserError } from '../../contract/user-error.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import { isDiskFull, withDiskErrors } from '../disk-problem.ts'
 import type { TemporaryFolder } from '../file.ts'
-import { makeFolder, remove } from './files.ts'
+import { isFolder, makeFolder, remove } from './files.ts'
 import { tryLockFile } from './file-lock.ts'
 
 /** The system's per-user data folder for Faultline, unless FAULTLINE_DATA names another. */
@@ -36,12 +36,29 @@ export function lockFolder(path: string, subfolders: readonly string[]): () => v
 /** Throws if the folder cannot be written to. On a full disk it passes, perhaps without subfolders, so that it can be read. */
 export function makeWritableFolder(path: string, subfolders: readonly string[]): void {
   makeFolder(path)
+  closeToOthers(path)
   try {
     for (const folder of subfolders) makeFolder(folder)
     remove(mkdtempSync(join(path, 'probe-')))
   } catch (error) {
     if (!isDiskFull(error)) throw error
   }
+}
+
+/** A folder to which everybody may write, such as /tmp, is shared on purpose, and stays so. */
+function closeToOthers(path: string): void {
+  try {
+    const { mode, uid } = statSync(path)
+    if (uid === process.getuid?.() && (mode & 0o002) === 0 && isOpenToOthers(path))
+      chmodSync(path, mode & ~0o077)
+  } catch {
+    // The file system has no modes, as on most USB sticks. `isOpenToOthers` then stays true.
+  }
+}
+
+/** Whether other accounts can enter the folder. On Windows, a folder inherits its access list instead. */
+export function isOpenToOthers(path: string): boolean {
+  return process.platform !== 'win32' && isFolder(path) && (statSync(path).mode & 0o011) !== 0
 }
 
 /** The room that this user has on the folder's disk; infinite if the file system does not say. */

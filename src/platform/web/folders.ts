@@ -8,6 +8,11 @@ export function lockFolder(_path: string, _subfolders: readonly string[]): () =>
   return () => undefined
 }
 
+/** A browser keeps each profile's storage apart. */
+export function isOpenToOthers(_path: string): boolean {
+  return false
+}
+
 /** A browser reports its quota only when a write fails. */
 export function freeBytes(_path: string): number {
   return Infinity
