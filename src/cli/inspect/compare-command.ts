@@ -97,7 +97,9 @@ async function printComparison(
         .join(' ') || '-'
     const titleOf = runTitles(command.language)
     // The runs of a real system are often of one experiment.
-    const names = untested.some(Boolean) ? [first, second] : runs.map(({ name }) => titleOf(name))
+    const names = runs.map(
+      ({ name, givenName }, i) => givenName ?? (untested.some(Boolean) ? [first, second][i]! : titleOf(name)),
+    )
     const table = [
       [formatText(textFor('cli.run'), command.language), ...(headings ?? names)],
       ...rows,

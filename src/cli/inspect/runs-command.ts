@@ -49,6 +49,7 @@ function runJson(run: RunSummary, path: string, language: Language): object {
     id,
     path,
     name,
+    givenName: run.givenName ?? null,
     protocol,
     mutant,
     driver,
@@ -67,10 +68,10 @@ function tableLines(runs: readonly RunSummary[], language: Language): string[] {
   const format = (key: string): string => formatKey(key, language)
   const headings = ['cli.runId', 'runs.recorded', 'runs.name', 'runs.protocol', 'runs.answer']
   const titleOf = runTitles(language)
-  const rows = runs.map(({ id, recordedAt, name, protocol, driver, dataText, labels = [] }) => [
+  const rows = runs.map(({ id, recordedAt, name, givenName, protocol, driver, dataText, labels = [] }) => [
     id,
     localTime(recordedAt),
-    labTitleOfRun(name)?.[language] ?? titleOf(name),
+    givenName ?? labTitleOfRun(name)?.[language] ?? titleOf(name),
     `${protocol} · ${format(`report.driver.${driver}`)}`,
     [dataText[language], ...labels.map(({ kind }) => format(`runs.label.${kind}`))].join(' · '),
   ])

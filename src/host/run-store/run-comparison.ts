@@ -26,6 +26,8 @@ type ComparedMeasures = Omit<ReturnType<typeof figuresOf>, 'latencyMs'> &
 export interface ComparedRun extends ComparedMeasures {
   readonly id: string
   readonly name: string
+  /** The name that the user has given the run. */
+  readonly givenName: string | null
   readonly fingerprint: string
   /** The run's own deadline; `deadlineMs` is the one that both are measured with. */
   readonly ownDeadlineMs: number
@@ -135,6 +137,7 @@ function comparedRun({ record }: RunFile, ownDeadlineMs: number): ComparedRun {
   return {
     id,
     name: experiment.name,
+    givenName: record.givenName ?? null,
     fingerprint,
     answers: Object.fromEntries(verdicts.map(({ check, answer }) => [check, answer])),
     ...figuresOf(measures),
