@@ -79,6 +79,10 @@ test.each([
 
 test.each([
   [{ solution: { faults: [{ ...crash, target: 'n7' }] } }, /steps\[1\]\.solution\.faults\[0\]\.target: "n7"/],
+  [
+    { solution: { faults: [{ ...crash, target: 'n1', roles: { n1: 'leader' } }] } },
+    /faults\[0\]: .* takes no roles/,
+  ],
   [{ solution: { set: { nodes: 40 } } }, /steps\[1\]\.solution\.set\.nodes: 40 is out of range/],
   [{ solution: { faults: [crash], finishAtMs: 200 } }, /faults\[0\]\.atMs: the run has already finished/],
   [{ solution: { faults: [{ kind: 'partition', atMs: 1 }] } }, /shape: missing .* one of halves, isolate/],

@@ -9,6 +9,7 @@ import type { Experiment } from '../../../core/experiment/experiment.ts'
 import { withRolesResolved, type Attempt } from './lab-attempt.ts'
 import type { Lab } from '../../../core/lab/lab.ts'
 import { nodeIds } from '../../../core/model/identity.ts'
+import { hasMeaning } from '../../../core/model/meaning.ts'
 import { prefixed, problemAt, textFor } from '../../../core/text/catalogue-text.ts'
 import { validExperiment } from '../../experiments/experiment-text.ts'
 import { parseJson } from '../../user-json.ts'
@@ -49,6 +50,9 @@ export function solutionsOf(text: string, lab: Lab): Map<string, StepSolutions> 
 function resolveAttempt(path: string, spec: AttemptSpec, base: Experiment): Attempt {
   const { set = {}, faults = [], finishAtMs = null } = spec
   const experiment = validateAtPath(`${path}.set`, deepMerge({ ...base }, set))
+  const byMeaning = faults.findIndex(hasMeaning)
+  if (byMeaning !== -1)
+    throw new UserError(problemAt(`${path}.faults[${byMeaning}]`, textFor('labFile.attemptHasMeaning')))
   const nodes = nodeIds(experiment.nodes)
   // The leader is known only during the run; any node can stand in for it here.
   const resolved = faults.map((fault) => {
