@@ -58,6 +58,11 @@ export async function convertCommand(
     mapping.onOpened(history.summary)
     await refuseAmbiguous(history, mapping, signal)
     const guess = provisionalText(history.summary.reading)
+    // The converted file would state the guess as a fact.
+    if (guess !== null)
+      throw new UserError(
+        problemAt(history.summary.name, textFor('logFormat.confirmBeforeConverting', { guess })),
+      )
     const { paths, notes } = await history.exportTo({
       path: out,
       format: outputFormat,
@@ -72,17 +77,6 @@ export async function convertCommand(
         textFor('history.wroteOperations', { operations: history.summary.operations, paths: pathList }),
         language,
       ),
-      ...(guess === null
-        ? []
-        : [
-            formatText(
-              problemAt(
-                textFor('logFormat.provisionalLabel'),
-                textFor('logFormat.convertedByGuess', { guess }),
-              ),
-              language,
-            ),
-          ]),
     ]
     terminal.err(`${lines.map(escapeLine).join('\n')}\n`)
   } catch (error) {

@@ -98,10 +98,13 @@ test('a guess makes a verdict provisional and a strict check unknown, until its 
   expect(await faultline('check', log, '--strict')).toBe(3)
   expect(printed.out).toContain('line 1: the mapping lacks the column "client".')
   expect(await faultline('convert', log, join(folder, 'log.edn'), '--strict')).toBe(3)
+  expect(await faultline('convert', log, join(folder, 'log.edn'))).toBe(1)
+  expect(printed.err).toContain('Nothing was converted')
   expect(await faultline('check', log, '--json', '--save-mapping', mapping)).toBe(0)
   expect(printed.out).toContain('"provisional": true')
   expect(await faultline('check', log, '--json', '--strict', '--mapping', mapping)).toBe(0)
   expect(printed.out).toContain('"provisional": false')
+  expect(await faultline('convert', log, join(folder, 'log.edn'), '--mapping', mapping)).toBe(0)
 })
 
 test.each([
