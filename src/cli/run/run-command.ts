@@ -4,6 +4,7 @@ import { localLaunch } from '../../contract/launch.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { runAnswer } from '../../core/narrative/result/run-answer.ts'
 import { sequenceLines } from '../../core/narrative/sequence/sequence-text.ts'
+import { interventionResult } from '../../core/narrative/intervention-text.ts'
 import { formatText } from '../../core/text/format.ts'
 import type { Language } from '../../core/text/language.ts'
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
@@ -157,6 +158,10 @@ export async function runAndPrint(
       }),
       command.language,
     )
+  // The fields of a message are not declared, so a misspelled one shows only here.
+  for (const report of run.record.measures.interventions ?? [])
+    if (report.action.kind === 'intercept' && report.matches === 0)
+      warn(terminal, interventionResult(report, experiment.protocol), command.language)
   if (command.source !== undefined)
     await warnOfDifferentRun({ ...command, source: command.source }, run.record, terminal)
   const result = runResult(run, command.language)

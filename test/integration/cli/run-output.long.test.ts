@@ -88,7 +88,7 @@ test('report says that the app writes Word, but only for a name that asks for it
   await run({}, '--out', path)
   const report = (name: string) => faultline('report', path, '-o', join(folder, name))
   expect(await report('a.DOCX')).toMatchObject({
-    code: 0,
+    code: 1,
     err: expect.stringContaining('only the app writes Word'),
   })
   expect((await report('a.txt')).err).not.toContain('Word')
@@ -111,4 +111,18 @@ test.each(['0', '-5', 'soon', ''])('--deadline "%s" is refused', async (text) =>
     expect(code).toBe(1)
     expect(err).toMatch(/--deadline.*(out of range|not a valid value)/)
   }
+})
+
+test('run reports an intercept that matched nothing, as with a misspelled field', async () => {
+  const dropping = async (members: object): Promise<string> => {
+    const deed = {
+      kind: 'intercept',
+      next: { type: 'AppendEntries', members },
+      how: { kind: 'drop' },
+      atMs: 0,
+    }
+    return (await run({ deeds: [deed] } as Partial<ExperimentFile>)).err
+  }
+  expect(await dropping({ trem: 1 })).toContain('nothing matched')
+  expect(await dropping({})).not.toContain('nothing matched')
 })
