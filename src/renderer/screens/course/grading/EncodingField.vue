@@ -23,3 +23,10 @@ const encodings = [
     </select>
   </label>
 </template>
+
+<style scoped>
+select {
+  width: auto;
+  margin-left: 4px;
+}
+</style>
