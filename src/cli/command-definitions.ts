@@ -119,6 +119,7 @@ export function addReportCommand({ program, terminal, signal, end }: CommandCont
     .option('-o, --out <file>', 'help.report.out')
     .option('--force', 'help.report.force')
     .addOption(deadlineOption())
+    .option('--include-code', 'help.report.includeCode')
     .option('--labs <folder>', 'help.report.labs')
     .option('--regrade', 'help.labsGrade.regrade')
     .option('--reveal', 'help.report.reveal')
@@ -288,6 +289,7 @@ interface RunFlags extends ListFlags {
   readonly out?: string
 }
 interface ReportFlags {
+  readonly includeCode?: boolean
   readonly labs?: string
   readonly regrade?: boolean
   readonly reveal?: boolean

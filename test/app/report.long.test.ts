@@ -1,4 +1,6 @@
 import { t } from '../e2e/screen-text.ts'
+import { experimentOf } from '../unit/code/forwarding-protocol.ts'
+import { registerSource } from '../unit/code/sources.ts'
 import { test } from './harness/app.ts'
 import { injectedFailure } from './harness/connection.ts'
 import { expect } from './harness/expect.ts'
@@ -49,4 +51,28 @@ test("A report has up to six moments of a running cluster and the author's text,
   await expect(dialog).toHaveCount(0)
   await user.choose('app.more', 'bench.notes')
   await expect(app.getByLabel(t('bench.notesAbout'))).toHaveValue('Seen once')
+})
+
+test("A report has the author's code only once they tick it, and a copied link says that it has", async ({
+  app,
+}) => {
+  const user = new User(app)
+  const comment = 'my own solution'
+  const experiment = {
+    ...(await experimentOf(registerSource({ top: `// ${comment}` }))),
+    durationSeconds: 0.3,
+  }
+  await app.goto(`#run=${await app.host.request('runs.simulate', experiment, null)}`)
+  await user.untilSaved()
+  await user.choose('app.more', 'link.copy')
+  await expect(user.notices).toContainText('It includes your protocol’s source code')
+  for (const isTicked of [false, true]) {
+    await user.choose('runs.export', 'format.report')
+    const box = app.getByRole('checkbox', { name: t('reportDialog.includeCode') })
+    await expect(box).toBeVisible()
+    if (isTicked) await box.check()
+    await app.getByRole('dialog').locator('[data-format=md]').click()
+    expect(String((await app.download()).content).includes(comment)).toBe(isTicked)
+    await expect(app.getByRole('dialog')).toHaveCount(0)
+  }
 })

@@ -31,6 +31,7 @@ import {
 import { warnOfAmbiguousFile, warnOfIneffectiveSettings } from '../output/experiment-warning.ts'
 import { exitCodes } from '../exit-code.ts'
 import { forSettings, readExperimentSource, withOverrides } from '../run/experiment-source.ts'
+import { redactPaths } from '../../platform/node/private-paths.ts'
 import { reportSaved, warn, warnOfSkipped } from '../output/notice.ts'
 import { checkTextOutputPath } from '../output/out-file.ts'
 import { collect, milliseconds, numeric } from '../option-values.ts'
@@ -207,7 +208,7 @@ async function createCampaign(
       ...(deadline !== undefined && { deadlineMs: validateWith(deadlineGuard, deadline, '--deadline') }),
     },
     // A link that was copied from a report has line breaks, which the printed commands cannot keep.
-    source: linkedText(sourceName) === null ? sourceName : sourceName.replace(/\s+/g, ' '),
+    source: linkedText(sourceName) === null ? redactPaths(sourceName) : sourceName.replace(/\s+/g, ' '),
     grid: axes,
     seeds: toSeedRange(seeds),
     swarm,

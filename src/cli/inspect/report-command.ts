@@ -2,15 +2,16 @@ import { existsSync } from 'node:fs'
 import { extname } from 'node:path'
 import type { Settings } from '../../contract/api.ts'
 import { isCampaignFile } from '../../contract/campaign.ts'
-import { submissionExtension, submissionKind } from '../../contract/submission-file.ts'
-import { fileBytesMax } from '../../contract/text-file.ts'
+import { submissionExtension, submissionKind, submissionText } from '../../contract/submission-file.ts'
+import { checkSize, fileBytesMax } from '../../contract/text-file.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { reportFormats, type ReportFormat } from '../../contract/run.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import { formatText } from '../../core/text/format.ts'
 import { turningPointForReport, renderRunReport } from '../../host/run-store/run-report.ts'
-import { readFileStart, readTextFile } from '../../host/user-json.ts'
-import { isFolder, writeAtomically } from '../../platform/node/files.ts'
+import { readFileStart } from '../../host/user-json.ts'
+import { withDiskErrors } from '../../platform/disk-problem.ts'
+import { fileSize, isFolder, readBytes, writeAtomically } from '../../platform/node/files.ts'
 import { exitCodes } from '../exit-code.ts'
 import { reportSaved, warn } from '../output/notice.ts'
 import { checkReportOutputPath } from '../output/out-file.ts'
@@ -27,6 +28,8 @@ export interface ReportCommand {
   readonly force?: boolean | undefined
   /** Measures availability against this deadline, in milliseconds, instead of the recorded one. */
   readonly deadline?: number | undefined
+  /** Whether to print the source of a user's protocol. A lab report always has the student's code. */
+  readonly includeCode?: boolean | undefined
   /** For a submission: a folder with a teacher's labs, and the options of its grading. */
   readonly labs?: string | undefined
   readonly regrade?: boolean | undefined
@@ -59,7 +62,7 @@ export async function reportCommand(command: ReportCommand, terminal: Terminal):
   })
   if (terminal.isInteractive && turningPoint !== undefined) terminal.err('\n')
   return writeReport(
-    renderRunReport(run, format, language, turningPoint, command.deadline),
+    renderRunReport(run, format, language, turningPoint, command.deadline, command.includeCode),
     command,
     format,
     terminal,
@@ -67,7 +70,7 @@ export async function reportCommand(command: ReportCommand, terminal: Terminal):
 }
 
 async function campaignReportOf(
-  { run: path, out, force, deadline, language }: ReportCommand,
+  { run: path, out, force, deadline, language, includeCode }: ReportCommand,
   format: ReportFormat,
 ): Promise<string> {
   if (format !== 'html' && format !== 'md')
@@ -75,7 +78,7 @@ async function campaignReportOf(
   if (deadline !== undefined)
     throw new UserError(problemAt('--deadline', textFor('campaigns.reportDeadline')))
   const { campaignFileReport } = await import('../../host/campaigns/campaign-file-report.ts')
-  const report = await campaignFileReport(path, format, language)
+  const report = await campaignFileReport(path, format, language, includeCode)
   if (out !== undefined) checkReportOutputPath(out, path, format, force === true)
   return report
 }
@@ -105,7 +108,10 @@ async function submissionReportOf(
   const options = { format, language, signal, isRegrade: command.regrade, isRevealed: command.reveal }
   try {
     const { text, pointsWithheld: points } = await submissionReport(
-      readTextFile(path, fileBytesMax.submission),
+      withDiskErrors(path, () => {
+        checkSize(fileSize(path), fileBytesMax.submission)
+        return submissionText(readBytes(path))
+      }),
       labs,
       { ...options, decisions: loadTeacherDecisions() },
     )
@@ -130,7 +136,6 @@ function writeReport(
   const extension = extensionOf(out)
   if (extension !== '' && !extensions[format].includes(extension))
     warn(terminal, problemAt(out, textFor('cli.extensionDiffersFromFormat', { format, extension })), language)
-  if (extension === '.docx') warn(terminal, problemAt(out, textFor('cli.wordUnsupported')), language)
   reportSaved(terminal, out, language)
   return exitCodes.ok
 }
@@ -152,5 +157,6 @@ function extensionOf(path: string): string {
 function formatFromExtension(out = ''): ReportFormat {
   const extension = extensionOf(out)
   if (extension === '.pdf') throw new UserError(problemAt(out, textFor('cli.pdfUnsupported')))
+  if (extension === '.docx') throw new UserError(problemAt(out, textFor('cli.wordUnsupported')))
   return reportFormats.find((format) => extensions[format].includes(extension)) ?? 'html'
 }

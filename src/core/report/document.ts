@@ -68,8 +68,17 @@ export interface ReportDocument extends StoppableRun {
   readonly pictures?: readonly Picture[]
   /** The link that repeats the run. Omitted if the run is not deterministic, or too large for a link. */
   readonly link?: string
+  /** Set by `withoutCode`. */
+  readonly omitsCode?: true
   /** The name under which the run file is exported. */
   readonly fileName?: string
+}
+
+/** Leaves out the source of a user's protocol, and the link that contains it. */
+export function withoutCode(document: ReportDocument): ReportDocument {
+  const { link: _link, experiment, ...rest } = document
+  if (experiment.code === undefined) return document
+  return { ...rest, experiment: { ...experiment, code: { ...experiment.code, source: '' } }, omitsCode: true }
 }
 
 export interface ReportedPreset {

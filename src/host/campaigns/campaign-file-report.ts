@@ -11,6 +11,7 @@ export async function campaignFileReport(
   path: string,
   format: ComparisonFormat,
   language: Language,
+  includesCode = false,
 ): Promise<string> {
   const text = CampaignFile.authorText(path)
   const campaign = Campaign.resume(path)
@@ -21,7 +22,7 @@ export async function campaignFileReport(
       ? campaign.sampleExperiments(result, comparison.leaderCut)
       : [])
       samples.push(experiment && (await sampleRun(experiment)))
-    return renderCampaignReport({ plan, result, comparison }, samples, format, language, text)
+    return renderCampaignReport({ plan, result, comparison, includesCode }, samples, format, language, text)
   } finally {
     campaign.close()
   }

@@ -50,7 +50,10 @@ import type { Language } from '../../core/text/language.ts'
 import { printedLink } from '../experiments/experiment-link.ts'
 import { readPresets } from '../presets/presets.ts'
 
-type ReportedCampaign = Pick<CampaignState, 'plan' | 'result' | 'comparison'>
+interface ReportedCampaign extends Pick<CampaignState, 'plan' | 'result' | 'comparison'> {
+  /** Whether to print the source of a user's protocol, and the link that contains it. */
+  readonly includesCode?: boolean
+}
 
 /** A table on paper has room for this many rows of the comparison side by side. */
 const columnsMax = 4
@@ -75,7 +78,8 @@ export function campaignDraft(
 ): ReportDraft {
   const name = `${safeFileName(campaign.plan.experiment.name, 'campaign')}.comparison`
   const draft = reportDraft(name, campaignReport(campaign, samples, language, words), language)
-  return { ...draft, md: renderCampaignReport(campaign, samples, 'md', language, words) }
+  const offersCode = campaign.plan.experiment.code !== undefined
+  return { ...draft, offersCode, md: renderCampaignReport(campaign, samples, 'md', language, words) }
 }
 
 function campaignReport(
@@ -112,7 +116,8 @@ function campaignReport(
       ? null
       : say('text.setting', { title: varied.join(' × '), value: listed.join(say('result.separator')) })
   const violations = violationBlocks(campaign, headings, language)
-  const link = printedLink({ ...experiment, driver: 'simulated' }, null)
+  const omitsCode = experiment.code !== undefined && campaign.includesCode !== true
+  const link = omitsCode ? null : printedLink({ ...experiment, driver: 'simulated' }, null)
   const source: Block[] = [
     ...paragraphs(say('report.reproduceText')),
     { kind: 'code', text: commandOf(plan, 'experiment.json') },
@@ -150,7 +155,7 @@ function campaignReport(
               result.cells.some((cell) => cell.violations.length > 0) ? '' : say('outline.noViolation'),
             )),
         ...paragraphs(say('comparison.report.method')),
-        ...repetition,
+        ...(omitsCode ? paragraphs(say('outline.repeat.noCode')) : repetition),
         ...headed(say('comparison.metrics'), metricBlocks(result, headings, language)),
       ],
       appendix: link === null ? [] : source,

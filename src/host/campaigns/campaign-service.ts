@@ -271,10 +271,15 @@ export class CampaignService {
     })
   }
 
-  async reportDraft(id: string, language: Language): Promise<ReportDraft> {
+  async reportDraft(id: string, language: Language, includesCode = false): Promise<ReportDraft> {
     const samples = await this.samples()
     const [state, text] = [await this.state(), await this.authorText(id)]
-    return (await import('./campaign-report.ts')).campaignDraft(state!, samples, language, text)
+    return (await import('./campaign-report.ts')).campaignDraft(
+      { ...state!, includesCode },
+      samples,
+      language,
+      text,
+    )
   }
 
   async report(format: ComparisonFormat, language: Language): Promise<FileContent> {

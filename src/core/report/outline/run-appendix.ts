@@ -29,13 +29,21 @@ export function appendixBlocks(run: RunColumn, checks: readonly Block[], languag
     ...part('events', courseBlocks(run, language)),
     ...part('checks', checks),
     ...part('setup', table(null, setupTable(document, stated, language))),
-    ...part('reproduce', [
-      ...paragraphs(
-        label(document.situation?.isUnchanged === true ? 'reproduceSituation' : 'reproduceText', language),
-      ),
-      { kind: 'code', text: reproduceCommand(document) },
-      jsonBlock(withoutEmptyFields(repeatableExperiment(document))),
-    ]),
+    ...part(
+      'reproduce',
+      document.omitsCode
+        ? []
+        : [
+            ...paragraphs(
+              label(
+                document.situation?.isUnchanged === true ? 'reproduceSituation' : 'reproduceText',
+                language,
+              ),
+            ),
+            { kind: 'code', text: reproduceCommand(document) },
+            jsonBlock(withoutEmptyFields(repeatableExperiment(document))),
+          ],
+    ),
   ]
 }
 

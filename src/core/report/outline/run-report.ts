@@ -176,7 +176,9 @@ function checkTable(runs: readonly RunColumn[], language: Language): Block {
 function repetitionBlocks(runs: readonly RunColumn[], language: Language): Block[] {
   const say = wording(language)
   const sentences = runs.flatMap(({ document }) => [
-    say(document.link === undefined ? 'outline.repeat.file' : 'outline.repeat.link'),
+    document.omitsCode
+      ? say('outline.repeat.noCode')
+      : say(document.link === undefined ? 'outline.repeat.file' : 'outline.repeat.link'),
     say(`outline.limit.${limitOf(document)}`),
   ])
   return [

@@ -68,7 +68,11 @@ function useCopyLink(currentLink: ComputedRef<Partial<Link>>): () => Promise<voi
   const draft = useDraft()
   const editor = useEditor()
 
-  async function buildLink(): Promise<{ readonly link: Partial<Link>; readonly notice: string }> {
+  async function buildLink(): Promise<{
+    readonly link: Partial<Link>
+    readonly notice: string
+    readonly hasCode?: boolean
+  }> {
     const { page, tab, beside } = currentLink.value
     if (page?.view === 'lab') return { link: { page }, notice: t('link.copiedLab') }
     const isOfDraft = !workbench.hasRun || (tab === 'experiment' && !beside)
@@ -76,25 +80,29 @@ function useCopyLink(currentLink: ComputedRef<Partial<Link>>): () => Promise<voi
     if (invalid.length > 0) throw new Error(t('editor.correctFirst', { fields: commaList(invalid) }))
     const shown = isOfDraft ? draft.experiment : workbench.wholeExperiment
     const x = await apiClient().request('experiments.link', named(shown))
-    if (isOfDraft) return { link: { x, tab: 'experiment' }, notice: t('link.copiedExperiment') }
+    const hasCode = shown.code !== undefined
+    if (isOfDraft) return { link: { x, tab: 'experiment' }, notice: t('link.copiedExperiment'), hasCode }
     // A live run is not reproducible, and neither is a branch of one.
-    if (!isRepeatable(replay.detail ?? workbench)) return { link: { x }, notice: t('link.copiedLive') }
+    if (!isRepeatable(replay.detail ?? workbench))
+      return { link: { x }, notice: t('link.copiedLive'), hasCode }
     const seconds = (workbench.nowUs / 1_000_000).toFixed(1)
     return {
       link: { ...currentLink.value, screen: null, atUs: workbench.nowUs, x },
       notice: t('link.copiedMoment', { seconds }),
+      hasCode,
     }
   }
 
   return async () => {
     try {
-      const { link, notice } = await buildLink()
+      const { link, notice, hasCode } = await buildLink()
       const address = `${settings.about?.page ?? appLinkPrefix}${formatLinkHash({ ...link, beside: null, comparison: null, rows: null })}`
       if (!(await copyText(address))) return notices.notify(t('link.notCopied', { address }))
       const id = workbench.runId
       const isLiveRun = notice === t('link.copiedLive') && workbench.phase === 'done' && id !== null
       const file = { label: t('link.takeFile'), run: () => void exportRun(id!, 'file') }
-      const text = address.startsWith(appLinkPrefix) ? t('link.pasteInApp', { copied: notice }) : notice
+      const copied = hasCode ? t('link.includesCode', { copied: notice }) : notice
+      const text = address.startsWith(appLinkPrefix) ? t('link.pasteInApp', { copied }) : copied
       notices.notify(text, isLiveRun ? file : null)
     } catch (error) {
       notices.showError(error)

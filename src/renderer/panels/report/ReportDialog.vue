@@ -9,7 +9,7 @@ import {
   DialogRoot,
   DialogTitle,
 } from 'reka-ui'
-import { ref, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import type { ReportSubject } from '../../../contract/report-subject.ts'
 import Icon from '../../kit/Icon.vue'
 import LoadingNote from '../../kit/LoadingNote.vue'
@@ -34,14 +34,17 @@ const place = usePlace()
 const momentEdits = useMomentEdits()
 const saveReport = useSaveReport()
 const { fields, error: textError, problem, revision, onInput, store } = useAuthorText(subject)
+const includesCode = ref(false)
 const {
   data: draft,
   error,
   pending,
-} = useQuery('reports.draft', () => [subject, currentLanguage.value], {
+} = useQuery('reports.draft', () => [subject, currentLanguage.value, includesCode.value], {
   revision: () => [revision.value, momentEdits.revision],
   isLong: true,
 })
+// It stays while the next draft loads.
+const offersCode = computed((before?: boolean) => draft.value?.offersCode ?? before ?? false)
 const runIds = 'run' in subject ? [subject.run, subject.beside ?? []].flat() : []
 const kind = ['campaign', 'run', 'pair'][runIds.length]!
 /** In the report's order. */
@@ -104,6 +107,9 @@ async function save(format: DraftFormat): Promise<void> {
                 <textarea v-model="fields[field]" :rows="rows" @input="onInput" />
               </label>
             </template>
+            <label v-if="offersCode" class="choice">
+              <input v-model="includesCode" type="checkbox" />{{ t('reportDialog.includeCode') }}
+            </label>
             <ChosenMoments
               v-for="(runId, i) in runIds"
               :key="i"
@@ -176,6 +182,12 @@ label {
   min-height: 0;
   padding: 0 16px 4px;
   overflow: auto;
+}
+
+.choice {
+  flex-direction: row;
+  align-items: center;
+  gap: 6px;
 }
 
 textarea {
