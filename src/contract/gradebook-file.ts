@@ -1,5 +1,6 @@
 /** Decodes a gradebook's bytes as spreadsheets save them. Used by both the command line and the class view. */
 import { textFor } from '../core/text/catalogue-text.ts'
+import { isUnreadable } from '../core/text/unreadable.ts'
 import { checkSize, decodeText, EncodingError, encodingOf, fileBytesMax, lossyText } from './text-file.ts'
 import { UserError } from './user-error.ts'
 
@@ -20,7 +21,7 @@ export function decodeGradebook(bytes: Uint8Array, encoding?: string): string {
   if (isWorkbook) throw new UserError(textFor('grades.isWorkbook'))
   const [isUnicode, asUtf8] = [/^utf/i.test(encodingOf(bytes, encoding)), lossyText(bytes)]
   // UTF-8 is often valid in the named encoding too, which would garble every name.
-  if (!isUnicode && /\P{ASCII}/u.test(asUtf8) && !asUtf8.includes('\uFFFD'))
+  if (!isUnicode && /\P{ASCII}/u.test(asUtf8) && !isUnreadable(asUtf8))
     throw new UserError(textFor('grades.isUtf8', { encoding: encoding! }))
   try {
     const text = decodeText(bytes, fileBytesMax.gradebook, { encoding, keepsMark: true })

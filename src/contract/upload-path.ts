@@ -2,7 +2,7 @@
  * Reads who uploaded a file from the names that Canvas and Moodle give to files and folders. Ordinary names can look like
  * Canvas's, so `withoutFalseUploaders` decides once the files have been read.
  */
-import { isUnreadable } from '../core/lab/grading/student-name.ts'
+import { isUnreadable } from '../core/text/unreadable.ts'
 import type { Uploader } from '../core/lab/grading/uploader.ts'
 
 /** A file or folder on a submission's path that a platform may have named. */

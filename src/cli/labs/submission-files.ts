@@ -13,7 +13,7 @@ import {
   type FoundSubmissions,
 } from '../../contract/submission-file.ts'
 import { checkSize, fileBytesMax } from '../../contract/text-file.ts'
-import { isUnreadable } from '../../core/lab/grading/student-name.ts'
+import { isUnreadable } from '../../core/text/unreadable.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import { withDiskErrors } from '../../platform/disk-problem.ts'
 import {

@@ -1,12 +1,8 @@
 /** Compares the name and id that a student typed with those that a course platform has. */
+import { isUnreadable } from '../../text/unreadable.ts'
 
 export function normalizeId(id: string): string {
   return id.normalize('NFKC').toLowerCase().replace(/[\s,]/g, '')
-}
-
-/** Whether a name had invalid bytes. What is left of it may be somebody else's name, so it resembles none. */
-export function isUnreadable(name: string): boolean {
-  return name.includes('\uFFFD')
 }
 
 /** Ignores case, accents, punctuation and spaces, and whether the family name comes first or last. */
@@ -32,6 +28,7 @@ export function isSimilarName(typed: string, onPlatform: string): boolean {
 }
 
 function wordsOf(name: string): string[] {
+  // What is left of such a name may be somebody else's.
   if (isUnreadable(name)) return []
   const plain = name
     .normalize('NFKD')

@@ -1,6 +1,7 @@
 /** Who uploaded a file, according to the course platform. Unlike the name inside the file, students cannot choose this. */
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import { isSimilarName, isUnreadable, normalizeId } from './student-name.ts'
+import { isUnreadable } from '../../text/unreadable.ts'
+import { isSimilarName, normalizeId } from './student-name.ts'
 
 export interface Account {
   /** As the platform writes it. Canvas drops the spaces and the case. */
