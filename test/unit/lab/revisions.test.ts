@@ -16,6 +16,7 @@ import {
   secondRelease,
 } from '../../../src/core/lab/revision.ts'
 import { temporaryFolder } from '../../../src/platform/node/folders.ts'
+import { gradingDigest } from '../compatibility/grading-digest.ts'
 import { runExperiment } from '../host/traced-run.ts'
 import { parseLab } from '../../../src/host/labs/files/lab-file.ts'
 import { gradeFolder } from '../../../src/host/labs/grading/lab-grading.ts'
@@ -34,15 +35,18 @@ const labs = [...readLabs(fail), ...earlierRevisions(emptyData.path)]
 emptyData.remove()
 
 describe.each(releases)('release %s', (release) => {
-  const hashes = JSON.parse(fixture(release, 'revisions.json')) as Record<'labs' | 'presets', object>
+  const hashes = JSON.parse(fixture(release, 'revisions.json')) as Record<'labs' | 'presets', Record<string, string>>
   const advice = (path: string): string =>
-    `${path} has changed since its release: put the released file into resources/lab-revisions/${releases[0]!}/${path}`
+    `${path} no longer grades as in its release: put the released version into resources/lab-revisions/${releases[0]!}/${path}`
 
-  test('still has every lab that it shipped', () => {
-    for (const [id, hash] of Object.entries(hashes.labs))
-      expect(findRevision(labs, findLab(labs, id).id, release)?.hash, advice(`labs/${id}/lab.json`)).toBe(
-        hash,
-      )
+  test('still grades the work for each of its labs as it did', () => {
+    const gradings = JSON.parse(fixture(release, 'gradings.json')) as Record<string, string>
+    for (const [name, hash] of Object.entries(hashes.labs)) {
+      const { id } = findLab(labs, name)
+      expect(findRevision(labs, id, release)?.hash, `${id} in lab-revisions/hashes.json`).toBe(hash)
+      for (const revision of [hash, release])
+        expect(gradingDigest(findRevision(labs, id, revision)!), advice(`labs/${id}/`)).toBe(gradings[name])
+    }
   })
 
   // Labs of format 1 cannot inherit from presets.
