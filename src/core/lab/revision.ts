@@ -8,7 +8,7 @@ import { isScored, pointsOf } from './grading/score.ts'
 export const firstRelease = 'c4898be6'
 /** The second release. Its progress files have format 2, which names no revision. */
 export const secondRelease = '6c409736'
-/** Newest first. `resources/lab-revisions` has a folder for each release whose labs or presets have changed since. */
+/** Newest first. `resources/lab-revisions` has a folder for each release whose presets or grading have changed since. */
 export const releases: readonly string[] = [
   '25fd7eaf',
   'ad745586',

@@ -84,17 +84,17 @@ export function classCsv(
 }
 
 /**
- * The first revision that has a step gives its columns their number and question. If a whole class worked on released
- * revisions, the current one and those of a later format come last, so that an update does not rename the columns.
+ * The first revision that has a step gives its columns their number and question. Those that the class worked on come first,
+ * so that an update does not rename the columns.
  */
 function inNamingOrder(labs: readonly Lab[], grades: readonly SubmissionGrade[]): Lab[] {
-  const isUnused = ({ id, earlier, format }: Lab): boolean =>
-    grades.every(({ lab, revision }) => {
-      if (lab !== id) return true
-      const used = findRevision(labs, id, revision)
-      return typeof used?.earlier?.release === 'string' && (earlier === undefined || format > used.format)
-    })
-  return [...labs.filter((lab) => !isUnused(lab)), ...labs.filter(isUnused)]
+  const used = new Set(
+    grades.map(({ lab, revision }) => {
+      const found = findRevision(labs, lab, revision)
+      return typeof found?.earlier?.release === 'string' ? found : labs.find(({ id }) => id === lab)
+    }),
+  )
+  return [...labs.filter((lab) => used.has(lab)), ...labs.filter((lab) => !used.has(lab))]
 }
 
 function resultCells(values: readonly Cell[1][]): Cell[] {

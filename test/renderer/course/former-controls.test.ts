@@ -12,5 +12,5 @@ function mappedSteps(path: string): string[] {
 
 test('a begun lab maps the former controls in the steps that name them, and not where "set up" is a verb', () => {
   expect(mappedSteps('ad745586/labs/design-a-store')).toEqual(['story', 'sizes'])
-  expect(mappedSteps('9a6ca551/labs/automatic-restart')).toEqual([])
+  expect(mappedSteps('001e295a/labs/automatic-restart')).toEqual([])
 })

@@ -159,7 +159,7 @@ test.each([
 ])(
   'before format 9, the step %s/%s is about %j and shows %j, beside the step %s',
   (id, stepId, answers, shown, baseline) => {
-    const released = `resources/lab-revisions/ad745586/labs/${id}/lab.json`
+    const released = `resources/lab-revisions/${id === 'acknowledged' ? '713ecdee' : 'ad745586'}/labs/${id}/lab.json`
     const lab = existsSync(released) ? readLab(released) : findLab(labs, id)
     const focus = stepFocus(lab.steps, stepOf(lab, stepId, ['experiment']))
     expect([focus.isAboutData && 'data', focus.isAboutService && 'service'].filter(Boolean)).toEqual(answers)

@@ -1,6 +1,7 @@
 /**
- * Loads earlier revisions of labs. `resources/lab-revisions/<release>` holds the labs and presets that changed after
- * that release. `lab-revisions/<hash>` in the data folder holds a revision of a teacher's lab.
+ * Loads earlier revisions of labs. `resources/lab-revisions/<release>` holds the presets that changed after that release,
+ * and the labs whose grading did. Any other lab is that of the next release, under the hash in `hashes.json`.
+ * `lab-revisions/<hash>` in the data folder holds a revision of a teacher's lab.
  */
 import {
   baseNameOf,
@@ -10,6 +11,7 @@ import {
   makeFolder,
   listFolder,
   readBytes,
+  readText,
   writeAtomically,
 } from '#platform/files.ts'
 import { resourcesFolder } from '#platform/shipped.ts'
@@ -27,6 +29,9 @@ interface ShippedRelease {
   readonly presets: Preset[]
   readonly labs: readonly Lab[]
 }
+
+/** By release and lab. A release need not list a hash that the next one has too. */
+type ReleasedHashes = Record<string, Record<string, string>>
 
 const folderName = 'lab-revisions'
 
@@ -73,7 +78,10 @@ function readReleases(): ShippedRelease[] {
   let presets = readPresets(ignore)
   /** By path. Most files serve several releases, and give the same lab until one of these has other presets. */
   const builtInLabs = new Map<string, Lab[]>()
+  const table = JSON.parse(readText(joinPath(resourcesFolder, folderName, 'hashes.json'))) as ReleasedHashes
+  const hashes: ReleasedHashes[string] = {}
   return releases.map((release) => {
+    Object.assign(hashes, table[release])
     if (isFolder(presetsFolderOf(release))) builtInLabs.clear()
     presets = presetsOfRelease(release, presets)
     builtInFolders.unshift(joinPath(resourcesFolder, folderName, release, 'labs'))
@@ -83,7 +91,11 @@ function readReleases(): ShippedRelease[] {
         const [id, path] = [currentLabId(name), joinPath(folder, name, labFileName)]
         if (labs.some((lab) => lab.id === id)) continue
         if (!builtInLabs.has(path)) builtInLabs.set(path, readLabOrNothing(path, ignore, presets))
-        labs.push(...builtInLabs.get(path)!.map((lab) => withCorrectedKeys({ ...lab, id })))
+        labs.push(
+          ...builtInLabs
+            .get(path)!
+            .map((lab) => withCorrectedKeys({ ...lab, id, hash: hashes[id] ?? lab.hash })),
+        )
       }
     return { release, presets, labs }
   })
