@@ -12,6 +12,7 @@ import type { PuzzleStep } from './board/puzzle.ts'
 import type { FaultQuantity, MeasureQuantity, NoteFilter, NoteQuantity, Quantity } from './run/quantity.ts'
 import type { PlayStep } from './board/saved-play.ts'
 import type { AboutRun, StepDisplay } from './display/step-display.ts'
+import type { StepSubject } from './display/step-focus.ts'
 
 /** Markdown. A language that the lab lacks holds the text of its first language. */
 export type LocalizedText = { readonly [language in Language]: string }
@@ -193,6 +194,8 @@ export interface ExperimentStep {
   readonly perStudent: boolean
   /** Present from format 9 on, except in an incident. */
   readonly shows?: StepDisplay
+  /** Absent only while the lab is being read. */
+  readonly subject?: StepSubject
   /** The kinds of the scheduled faults and interventions that only set the scene, and so are not drawn. */
   readonly staging?: readonly string[]
   readonly advice?: StepAdvice

@@ -96,12 +96,12 @@ test('after a first cut that was wrong, the key lies in the partition that met t
     atMs: 200,
     untilMs: 1200,
   } as const
-  const { experiment, events } = simulateAttempt({
+  const { experiment, events, moveRows } = simulateAttempt({
     ...solution,
     experiment: step.experiment,
     faults: [wrong, ...solution.faults],
   })
-  const run = { experiment, events, verdicts: [], measures: measureRun(experiment, events) }
+  const run = { experiment, events, moveRows, verdicts: [], measures: measureRun(experiment, events) }
   const observation = observationOf(current)
   const [seconds] = expectedFigures(observation, factsOf(run, observedQuantities(observation), step))!
   expect(hintsIn(events).sent).toBeLessThan(1.2)

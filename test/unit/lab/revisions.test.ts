@@ -35,7 +35,10 @@ const labs = [...readLabs(fail), ...earlierRevisions(emptyData.path)]
 emptyData.remove()
 
 describe.each(releases)('release %s', (release) => {
-  const hashes = JSON.parse(fixture(release, 'revisions.json')) as Record<'labs' | 'presets', Record<string, string>>
+  const hashes = JSON.parse(fixture(release, 'revisions.json')) as Record<
+    'labs' | 'presets',
+    Record<string, string>
+  >
   const advice = (path: string): string =>
     `${path} no longer grades as in its release: put the released version into resources/lab-revisions/${releases[0]!}/${path}`
 

@@ -24,13 +24,7 @@ import { hitLeader, mainFault, mainPartition, findNextLeader } from '../run/main
 import { downPeriods, isOutage } from '../run/nodes-down.ts'
 import { numberCheck, ratioCheck } from './number-check.ts'
 import { crashesOf } from '../run/crashes.ts'
-import {
-  checkRestartOfTry,
-  closestCrash,
-  countsAnyRestart,
-  isCausedBy,
-  tiedRestartCheck,
-} from './restart-check.ts'
+import { checkRestartOfTry, closestCrash, isCausedBy, tiedRestartCheck } from './restart-check.ts'
 import { runMismatchProblem } from './run-match.ts'
 import { askedFaults, needsLastingFault, type StudentTask } from '../advice/student-task.ts'
 import { noteKindsFor } from '../run/quantity.ts'
@@ -87,9 +81,8 @@ export function withCheckedTry(
     checks
       .filter((check) => !evaluate(check, data, null, task.checks).passed)
       .reduce((sum, { kind }) => sum + (kind === 'fault' ? checks.length : 1), 0)
-  // A run that passed under the rules of releases up to 0.7 must still pass.
-  const former = { ...runData, hasFormerRules: true } as const
-  if (/^0\.[0-7]\./.test(runData.run.appVersion ?? '') && missed(former) === 0) return former
+  const former = { ...runData, hasFaultByCheck: true } as const
+  if (runData.rules.choosesFaultByCheck && missed(former) === 0) return former
   const faults = runData.faults.filter(({ isLatency }) => !isLatency)
   const tries = faults.filter(({ kind }) => asked.includes(kind))
   if (tries.length === 0) return runData
@@ -123,7 +116,7 @@ function restartDistanceIn(
   const [check, another] = checks.filter((other) => other.kind === 'restarted')
   if (check === undefined || another !== undefined) return () => 0
   const crashes = crashesOf(runData.run.experiment, runData.run.events)
-  const needsOwnCrash = check === tiedRestartCheck(checks) && !countsAnyRestart(runData)
+  const needsOwnCrash = check === tiedRestartCheck(checks) && !runData.rules.countsAnyRestart
   return (tried) => {
     if (tried === undefined) return 0
     const own = crashes.filter((crash) => isCausedBy(tried, crash))
@@ -218,7 +211,7 @@ function evaluate(
 }
 
 function checkFaultInjected(kind: string, target: 'leader' | 'any', runData: LabRunData): LabCheckItem {
-  const main = runData.hasFormerRules ? null : mainFault(runData, kind)
+  const main = runData.hasFaultByCheck ? null : mainFault(runData, kind)
   const ofKind = main === null ? runData.faults.filter((fault) => fault.kind === kind) : [main]
   const hit = target === 'leader' ? ofKind.find(hitLeader) : ofKind[0]
   const reported = hit ?? ofKind[0]

@@ -87,11 +87,6 @@ export function isCausedBy({ targets, fromUs, untilUs }: FaultSpan, { node, atUs
   return targets.includes(node) && fromUs <= atUs && atUs <= untilUs
 }
 
-/** Up to release 0.8.0, the restart after any crash counted. A run that passed then keeps its points. */
-export function countsAnyRestart({ run }: LabRunData): boolean {
-  return /^0\.[0-8]\./.test(run.appVersion ?? '')
-}
-
 /** If the judged try hit the target of a tied check, that check is about the try's own crash. */
 export function checkRestartOfTry(
   check: RestartCheck,
@@ -105,7 +100,7 @@ export function checkRestartOfTry(
   if (own === null || (!isTied && own.state !== 'restarted'))
     return checkRestart(check, crashes, run.experiment, faults)
   const other = closestCrash(check, crashes)!
-  if (own.state === 'restarted' || other.state !== 'restarted' || !countsAnyRestart(runData))
+  if (own.state === 'restarted' || other.state !== 'restarted' || !runData.rules.countsAnyRestart)
     return checkRestart(check, ofTry, run.experiment, faults)
   const { node, atUs, seq } = own.crash
   const values = { node, at: timeText(own.crash, faults), other: timeText(other.crash, faults) }

@@ -1,6 +1,5 @@
 /**
- * From lab format 9 on, a step declares what it shows of its run. None of this affects grading. For the steps of earlier
- * formats, `derived-focus.ts` derives a part of it from their checks.
+ * From lab format 9 on, a step declares what it shows of its run. None of this affects grading.
  */
 import type { StepEvidence } from '../checks/evidence.ts'
 import type { ExperimentStep, LabStep } from '../lab.ts'

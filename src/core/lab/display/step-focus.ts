@@ -1,13 +1,18 @@
 /** The subject of an experiment step: the answers and the figures that its screen and its report show. */
-import { derivedFocus } from './derived-focus.ts'
 import type { ExperimentStep, LabStep } from '../lab.ts'
 import { isNumberCheck, isSameQuantity, type NumberCheck } from '../checks/number-check.ts'
 import type { Quantity } from '../run/quantity.ts'
-import type { LabMeasure } from '../../measure/metric-keys.ts'
 
-export interface StepFocus {
+/** Filled in when a lab is read, and no part of its hash. */
+export interface StepSubject {
   readonly isAboutData: boolean
   readonly isAboutService: boolean
+  readonly figures: readonly Omit<CheckedFigure, 'checks'>[]
+  /** The id of the step whose run is shown beside this one's. */
+  readonly baseline: string | null
+}
+
+export interface StepFocus extends Pick<StepSubject, 'isAboutData' | 'isAboutService'> {
   readonly figures: readonly CheckedFigure[]
   /** The step whose run is shown beside this one's, with its number on the screen; null if there is none. */
   readonly baseline: { readonly step: ExperimentStep; readonly number: number } | null
@@ -21,19 +26,15 @@ export interface CheckedFigure {
 }
 
 export function stepFocus(steps: readonly LabStep[], step: ExperimentStep): StepFocus {
-  if (step.shows === undefined) return derivedFocus(steps, step)
-  const { curves, figures } = step.shows
+  const { figures, baseline, ...topics } = step.subject!
   const goals = step.checks.filter(isNumberCheck).filter(({ guard }) => guard !== true)
-  const index = figures.length === 0 ? -1 : steps.findIndex(({ id }) => id === step.against)
-  const baseline = index === -1 ? null : { step: steps[index] as ExperimentStep, number: index + 1 }
+  const index = steps.findIndex(({ id }) => id === baseline)
   return {
-    isAboutData: curves.includes('consistency'),
-    isAboutService: curves.includes('availability'),
-    figures: figures.map((name) => {
-      const quantity = step.facts[name] ?? { measure: name as LabMeasure }
-      const checks = goals.filter((check) => isSameQuantity(check, quantity))
-      return { quantity, checks, hasBaseline: baseline !== null }
-    }),
-    baseline,
+    ...topics,
+    figures: figures.map((figure) => ({
+      ...figure,
+      checks: goals.filter((check) => isSameQuantity(check, figure.quantity)),
+    })),
+    baseline: index === -1 ? null : { step: steps[index] as ExperimentStep, number: index + 1 },
   }
 }

@@ -18,20 +18,17 @@ export function mainPartition(
   runData: LabRunData,
   isSuitable: (fault: FaultSpan) => boolean = () => true,
 ): FaultSpan | null {
-  const main = runData.hasFormerRules ? null : mainFault(runData, 'partition')
+  const main = runData.hasFaultByCheck ? null : mainFault(runData, 'partition')
   const candidates = main === null ? runData.faults : [main]
   return candidates.find((fault) => fault.sides.length === 2 && isSuitable(fault)) ?? null
 }
 
-/**
- * The first leadership of another node after a fault began; null if there is none, or if nobody led before. Releases up to
- * 0.6.0 took the first leader for a successor, and the work that was done with them keeps its points.
- */
+/** The first leadership of another node after a fault began; null if there is none, or if nobody led before. */
 export function findNextLeader(
   fault: FaultSpan,
   runData: LabRunData,
 ): LabRunData['leaderships'][number] | null {
-  if (fault.leader === null && !/^0\.[0-6]\./.test(runData.run.appVersion ?? '')) return null
+  if (fault.leader === null && !runData.rules.countsFirstLeader) return null
   return (
     runData.leaderships.find(
       (leadership) => leadership.timeUs > fault.fromUs && leadership.node !== fault.leader,

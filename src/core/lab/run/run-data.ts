@@ -13,6 +13,7 @@ import { HistoryFold, type HistoryOperation } from '../../trace/history.ts'
 import { sidesOf } from '../../trace/injection.ts'
 import { laneOf } from '../../trace/lane.ts'
 import type { MoveRow } from '../../trace/move-row.ts'
+import { rulesOf, type RunRules } from './run-rules.ts'
 
 /** A recorded run as a lab reads it. */
 export interface LabRun {
@@ -59,6 +60,7 @@ interface Leadership {
 /** The data about a run that checks and explanations use, each gathered in one pass. */
 export interface LabRunData {
   readonly run: LabRun
+  readonly rules: RunRules
   readonly history: readonly HistoryOperation[]
   readonly narratedEvents: readonly TraceEvent[]
   readonly faults: readonly FaultSpan[]
@@ -72,8 +74,8 @@ export interface LabRunData {
   readonly measures: Measures
   /** The one of the student's tries that checks and facts are about, in place of the default of `mainFault`. */
   readonly judged?: FaultSpan
-  /** Up to release 0.7.0, each check chose its own fault. A run that passed then keeps its points. */
-  readonly hasFormerRules?: true
+  /** Each check chooses its own fault, as the run's `rules` allow. */
+  readonly hasFaultByCheck?: true
 }
 
 /**
@@ -103,6 +105,7 @@ export function collectRunData(run: LabRun, noteKinds: ReadonlySet<string> = new
   const operations = new Map(history.history.map((operation) => [operation.events[1], operation]))
   return {
     run,
+    rules: rulesOf(run.appVersion),
     history: history.history,
     narratedEvents,
     faults: faultsOf(run.experiment, narratedEvents, endUs),

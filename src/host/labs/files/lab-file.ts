@@ -27,6 +27,7 @@ import { languages as supportedLanguages } from '../../../core/text/language.ts'
 import { prefixed, problemAt, textFor } from '../../../core/text/catalogue-text.ts'
 import { readSamples, samplePath } from '../../histories/history-samples.ts'
 import { validExperiment } from '../../experiments/experiment-text.ts'
+import { withSubjects } from './step-subjects.ts'
 import { withDerivedKeys } from '../../plays/lab-positions.ts'
 import { playFiles } from '../../plays/saved-plays.ts'
 import { parseJson } from '../../user-json.ts'
@@ -108,7 +109,8 @@ export function parseLab(text: string, given: LabSources): Lab {
   const problems = labProblems(lab, (experiment) => runSetup(experiment).protocol.notes)
   if (problems.length > 0) throw new LabError(problems)
   const images = sources.folder === null ? {} : readImages(lab, sources.folder)
-  return withDerivedKeys(Object.keys(images).length === 0 ? lab : { ...lab, images })
+  const shown = { steps: withSubjects(lab.steps), ...(Object.keys(images).length > 0 && { images }) }
+  return withDerivedKeys({ ...lab, ...shown })
 }
 
 function completeStep(step: FileStep, path: string, file: CompleteFile, sources: StepSources): LabStep {

@@ -1,12 +1,17 @@
-/** A step of a lab format before 9 does not declare what it shows. This file derives that from its checks. */
-import { labMetrics, type LabMeasure } from '../../measure/metric-keys.ts'
-import { metrics, type MetricName } from '../../measure/metrics.ts'
-import { serviceCheckKinds, type ExperimentStep, type LabCheck, type LabStep } from '../lab.ts'
-import { isNumberCheck, isSameQuantity, quantityKey, type NumberCheck } from '../checks/number-check.ts'
-import type { Quantity } from '../run/quantity.ts'
-import { restartChecksOf } from '../checks/restart-check.ts'
-import type { StepFocus } from './step-focus.ts'
-import { isIdle } from '../advice/student-task.ts'
+/** The subject of each experiment step. A step of a lab format before 9 does not declare it, so its checks must tell. */
+import { labMetrics, type LabMeasure } from '../../../core/measure/metric-keys.ts'
+import { metrics, type MetricName } from '../../../core/measure/metrics.ts'
+import { serviceCheckKinds, type ExperimentStep, type LabCheck, type LabStep } from '../../../core/lab/lab.ts'
+import {
+  isNumberCheck,
+  isSameQuantity,
+  quantityKey,
+  type NumberCheck,
+} from '../../../core/lab/checks/number-check.ts'
+import type { Quantity } from '../../../core/lab/run/quantity.ts'
+import { restartChecksOf } from '../../../core/lab/checks/restart-check.ts'
+import type { StepSubject } from '../../../core/lab/display/step-focus.ts'
+import { isIdle } from '../../../core/lab/advice/student-task.ts'
 
 /** These are not in the table of metrics, which gives the topic of all other measures. */
 const serviceMeasures: readonly LabMeasure[] = [
@@ -18,7 +23,29 @@ const serviceMeasures: readonly LabMeasure[] = [
 /** A bound on `operations` only ensures a whole run. One on `nodes` would give away the size that the student must find. */
 const settingMeasures: readonly LabMeasure[] = ['operations', 'nodes']
 
-export function derivedFocus(steps: readonly LabStep[], step: ExperimentStep): StepFocus {
+export function withSubjects(steps: readonly LabStep[]): LabStep[] {
+  return steps.map((step) =>
+    step.kind === 'experiment'
+      ? { ...step, subject: declaredSubject(step) ?? derivedSubject(steps, step) }
+      : step,
+  )
+}
+
+function declaredSubject({ shows, facts, against }: ExperimentStep): StepSubject | null {
+  if (shows === undefined) return null
+  const baseline = shows.figures.length === 0 ? null : against
+  return {
+    isAboutData: shows.curves.includes('consistency'),
+    isAboutService: shows.curves.includes('availability'),
+    figures: shows.figures.map((name) => ({
+      quantity: facts[name] ?? { measure: name as LabMeasure },
+      hasBaseline: baseline !== null,
+    })),
+    baseline,
+  }
+}
+
+function derivedSubject(steps: readonly LabStep[], step: ExperimentStep): StepSubject {
   const experiments = steps.filter((other) => other.kind === 'experiment')
   const { isAboutData, isAboutService } = topicsOf(step)
   const shown = shownChecksOf(step, experiments, isAboutData || isAboutService)
@@ -26,7 +53,6 @@ export function derivedFocus(steps: readonly LabStep[], step: ExperimentStep): S
   const baseline = quantities.length === 0 ? undefined : baselineOf(step, experiments, quantities)
   const figures = quantities.map((quantity) => ({
     quantity,
-    checks: numberChecksOf(step).filter((check) => isSameQuantity(check, quantity)),
     hasBaseline: baseline !== undefined && (step.against !== null || hasFigure(baseline, quantity)),
   }))
   // A step that only asks for a fault is about all that the fault does.
@@ -35,11 +61,11 @@ export function derivedFocus(steps: readonly LabStep[], step: ExperimentStep): S
     isAboutData: isAboutData || hasNoSubject,
     isAboutService: isAboutService || hasNoSubject,
     figures,
-    baseline: baseline === undefined ? null : { step: baseline, number: steps.indexOf(baseline) + 1 },
+    baseline: baseline?.id ?? null,
   }
 }
 
-function topicsOf(step: ExperimentStep): Pick<StepFocus, 'isAboutData' | 'isAboutService'> {
+function topicsOf(step: ExperimentStep): Pick<StepSubject, 'isAboutData' | 'isAboutService'> {
   const restartsUnderLoad = restartChecksOf(step).length > 0 && !isIdle(step)
   const checksData = (check: LabCheck): boolean =>
     check.kind === 'verdict' || topicOf(check) === 'consistency'

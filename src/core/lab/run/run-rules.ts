@@ -1,0 +1,15 @@
+/** The rules of earlier releases that were more lenient. A run that was made under one keeps its points. */
+export interface RunRules {
+  /** The first leader counted as a successor, although nobody had led before the fault. */
+  readonly countsFirstLeader: boolean
+  /** Each check chose its own fault, in place of one try for all. */
+  readonly choosesFaultByCheck: boolean
+  /** The restart after any crash counted. */
+  readonly countsAnyRestart: boolean
+}
+
+/** `appVersion` is the version that the student made the run with. By default, the current one. */
+export function rulesOf(appVersion = ''): RunRules {
+  const minor = Number(/^0\.(\d+)\./.exec(appVersion)?.[1] ?? Infinity)
+  return { countsFirstLeader: minor <= 6, choosesFaultByCheck: minor <= 7, countsAnyRestart: minor <= 8 }
+}
