@@ -245,9 +245,7 @@ function helpConfiguration(language: Language): HelpConfiguration {
       .replace(/(?<=\(|, )(choices|default): /g, (_, label: string) => format(`help.label.${label}`))
   return {
     styleTitle: format,
-    // An alias is an earlier name, which still works but is not shown.
     subcommandTerm: (command) => command.name(),
-    commandUsage: (command) => standard.commandUsage(command).replace(`|${command.alias()}`, ''),
     commandDescription: (command) => format(command.description()),
     subcommandDescription: (command) => format(standard.subcommandDescription(command)),
     optionDescription: (option) => withDetails(option.description, standard.optionDescription(option)),

@@ -1,5 +1,5 @@
 import type { RunFacts } from '../core/comparison/compared-run.ts'
-import type { ReleasedComparison } from '../core/comparison/released-keys.ts'
+import type { Comparison } from '../core/comparison/comparison.ts'
 import type { Experiment } from '../core/experiment/experiment.ts'
 import type { SettingValue } from '../core/experiment/setting-value.ts'
 import type { Interval } from '../core/measure/interval.ts'
@@ -94,7 +94,7 @@ export interface CampaignState {
   readonly progress: CampaignProgress
   readonly result: CampaignResult
   /** A row for each cell, and the differences between them. */
-  readonly comparison: ReleasedComparison
+  readonly comparison: Comparison
   /** The reason why the campaign ended early; null if it completed, is still running or was stopped by the user. */
   readonly problem: string | null
 }

@@ -25,15 +25,12 @@ import { RunRecovery } from './session/run-recovery.ts'
 import { Uploads } from './run-store/uploads.ts'
 import { openUserFiles } from './user-files.ts'
 import { Shutdown } from './shutdown.ts'
-import type { PdfPrinter } from './labs/lab-report-api.ts'
 
 export interface HostOptions {
   readonly dataFolder: string
   readonly shell: About['shell']
   /** The operating system's language, for the first start. */
   readonly language?: Settings['language']
-  /** Turns a report into a PDF, where the shell can. */
-  readonly pdf?: PdfPrinter
   /** The adapter of a real system that the command line names. */
   readonly adapter?: string | undefined
   /** Asks the user for a file's path, where the shell can. Null if they cancel. */

@@ -18,7 +18,7 @@ import { pageAddress, pageScheme } from './page-address.ts'
 import { pageResponse } from './page-response.ts'
 import { followSleep, quitAtSessionEnd } from './power.ts'
 import { failureOf, type StartFailure, type StartWatch } from './start-watch.ts'
-import { printPdf, windowService } from './window-service.ts'
+import { windowService } from './window-service.ts'
 import { openInSystem } from './system-open.ts'
 
 /** The system may be waiting to shut down. */
@@ -47,7 +47,6 @@ export async function openDesktopApp(start: StartWatch, adapter: string | undefi
       return createHost({
         ...hostOptions,
         shell: 'window',
-        pdf: printPdf,
         chooseFile: (): Promise<string | null> => chooseFile(window),
         openFolder: async (path) => (await openInSystem(path)) === '',
         onWallClock: followSleep({

@@ -31,7 +31,7 @@ export interface WindowService extends Pick<Host, 'request' | 'listen'> {
   readonly updateMenu: () => void
 }
 
-export function printPdf(html: FileContent): Promise<FileContent> {
+function printPdf(html: FileContent): Promise<FileContent> {
   return reportPdf(html, () => new BrowserWindow(printPageOptions))
 }
 

@@ -111,13 +111,14 @@ export async function prepareActions(host: TestHost): Promise<Action[]> {
   const named = (name: string) => ({ ...experiment, name })
   const x = await host.request('experiments.link', named('Linked'))
   const grid = [{ path: 'nodes', values: [3, 5] }]
-  await host.request('campaigns.start', {
+  await host.request('campaigns.try', {
     experiment: named('Compared'),
     source: 'app',
     grid,
     seeds: { from: 1, upTo: 2 },
     swarm: false,
   })
+  await host.request('campaigns.save')
   await host.untilIdle()
   const comparison = (await host.request('campaigns.get'))!.id
   await host.request('draft.set', { experiment: named('Draft'), rejected: {} })

@@ -309,7 +309,7 @@ test('A lab that was begun in release 0.4.0 can be finished, shows its key point
   const { name, content } = await app.download()
   const file = join(app.host.dataFolder, name)
   writeFileSync(file, content)
-  expect(await cliOutput(['labs', 'check', file])).toContain('Ada')
+  expect(await cliOutput(['labs', 'grade', file])).toContain('Ada')
 
   await openGrading(user)
   await user.button('labs.chooseFiles').click()

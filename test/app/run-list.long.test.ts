@@ -89,7 +89,7 @@ test('A comparison is folded below the run that it was made from, and below no o
   const [source, other] = [await host.saveRun({ name: 'Source' }), await host.saveRun({ name: 'Other' })]
   const { experiment } = await host.request('runs.open', source)
   const grid = [{ path: 'nodes', values: [3, 5] }]
-  await host.request('campaigns.start', {
+  await host.request('campaigns.try', {
     source: 'test',
     experiment,
     grid,
@@ -97,6 +97,7 @@ test('A comparison is folded below the run that it was made from, and below no o
     swarm: false,
     fromRun: source,
   })
+  await host.request('campaigns.save')
   const user = new User(app)
   await user.open('app.runs')
   const folded = app.getByTestId('saved-comparison')

@@ -76,7 +76,7 @@ test.runIf(isSoak)(
 
     const grade = await host.request('labs.grade', await host.request('labs.submit', lab, 'Ada'))
     expect(grade).toMatchObject({ points: 4, remarks: [] })
-    expect((await host.request('labs.report', lab, 'md', 'en', 'Ada')).content).toMatch(
+    expect((await host.request('labs.reportDraft', lab, 'en', 'Ada')).md).toMatch(
       /attempt 1 · live[^]*attempt 2 · live/,
     )
   },

@@ -25,7 +25,7 @@ export function gradingBench(report: (figure: Figure) => void): void {
   try {
     writeSubmissions(submissions.path, baseline)
     const gradeIn = (root: string) =>
-      commandSeconds(root, ['labs', 'check', submissions.path, ...options, '--data', data.path])
+      commandSeconds(root, ['labs', 'grade', submissions.path, ...options, '--data', data.path])
     const [now, then] = [gradeIn(rootFolder), gradeIn(baseline)]
     assert(
       isDeepStrictEqual(resultsIn(now.stdout), resultsIn(then.stdout)),

@@ -6,6 +6,7 @@ import { sandboxOf, textbookCluster } from '../../src/core/experiment/sandbox.ts
 import { RunFileWriter, openRunFile } from '../../src/host/recording/run-file.ts'
 import { runExperiment, saveAs } from '../../src/host/run/run-experiment.ts'
 import { secondsUntil, waitInPage } from './wait-in-page.ts'
+import { manualMoves } from '../manual-moves.ts'
 
 declare const lab: AppBridge
 
@@ -57,7 +58,8 @@ export async function lateClicks(
   const { runId } = (await request('runs.branch', longRunId, 0, {}, { atEnd: true })).session!
   await untilCovered(page, longRunId, 'measuredUs')
   await crashLeader()
-  const { before } = (await request('runs.moves', runId)).at(-1)!
+  const { state, moveRows = [] } = (await request('session.get'))!
+  const { before } = manualMoves({ ...state, moveRows }).at(-1)!
 
   await button('Undo').focus()
   const undoMs = await press('Enter')

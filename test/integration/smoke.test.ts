@@ -52,12 +52,12 @@ test('a misspelled preset exits with 1 and a suggestion', async () => {
   })
 })
 
-test('labs check grades a submission of an earlier release in a zip archive', async () => {
+test('labs grade grades a submission of an earlier release in a zip archive', async () => {
   vi.stubEnv('FAULTLINE_DATA', scratchFolder())
   onTestFinished(() => void vi.unstubAllEnvs())
   const submission = readFileSync(join(releasedFixtures, '28ac5f2d/hand-ins/leader-dies.handin'))
   const archive = writeInput('class.zip', zipSync({ 'student-1/lab.handin': submission }))
-  expect(await faultlineJson('labs', 'check', archive, '--json')).toMatchObject({
+  expect(await faultlineJson('labs', 'grade', archive, '--json')).toMatchObject({
     grades: [{ student: 'student-1', lab: 'leader-dies', passed: true, points: 5 }],
     refused: [],
   })

@@ -11,6 +11,7 @@ import { breadth, isSoak } from '../soak.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
 import { ContinuingHost } from './branch/continuing-host.ts'
 import { frameWith } from './frame-with.ts'
+import { movesOf } from '../manual-moves.ts'
 
 /** A paused live cluster, and the simulated run that it continues. */
 async function paused(lab: ContinuingHost, nodes = 2): Promise<SessionState> {
@@ -24,8 +25,8 @@ async function paused(lab: ContinuingHost, nodes = 2): Promise<SessionState> {
 async function move({ host }: ContinuingHost, { runId, experiment }: SessionState): Promise<RunMoment> {
   await host.api['session.inject']({ kind: 'pause', target: 'n1', atMs: 0, untilMs: null })
   await frameWith(host, ({ state }) => state.experiment.faults.length > experiment.faults.length)
-  while ((await host.api['runs.moves'](runId)).length === 0) await frameWith(host, () => true)
-  return (await host.api['runs.moves'](runId))[0]!.before
+  while ((await movesOf(host.api, runId)).length === 0) await frameWith(host, () => true)
+  return (await movesOf(host.api, runId))[0]!.before
 }
 
 /** Makes a move and goes on from before it. The answer must come before the run is saved. */
@@ -89,7 +90,7 @@ test('a run that is being saved can be read, and a kill or a hasty exit then los
   const first = await paused(lab)
   const second = await undo(lab, first)
   const [moves, draft, file] = await Promise.all([
-    lab.host.api['runs.moves'](first.runId),
+    movesOf(lab.host.api, first.runId),
     lab.host.api['reports.text']({ run: first.runId }),
     lab.host.runFile(first.runId, 'faultline'),
   ])
@@ -112,7 +113,7 @@ test('a run that is being saved can be read, and a kill or a hasty exit then los
   for (const dataFolder of [killed, lab.folder]) {
     const next = await recovered(dataFolder)
     await expectReplayed(next, [second, third])
-    expect(await next.host.api['runs.moves'](second.runId)).toHaveLength(1)
+    expect(await movesOf(next.host.api, second.runId)).toHaveLength(1)
     expect(next.open(second.runId).record.parent!.fingerprint).toBe(lab.open(first.runId).record.fingerprint)
   }
 })

@@ -39,7 +39,7 @@ test('the app starts on a full disk, and the user reads, exports, deletes and th
   expect(await ask('runs.report', runs[0].id, 'md', 'en')).toMatchObject({
     content: expect.stringContaining('Cut the network'),
   })
-  expect(await ask('runs.file', runs[0].id)).toHaveProperty('content')
+  expect(await ask('runs.file', runs[0].id)).toHaveProperty('address')
   expect(await ask('campaigns.get')).toMatchObject({ result: { runs: 4 } })
   expect(await ask('labs.open', 'own-heal')).toMatchObject({ id: 'own-heal' })
 

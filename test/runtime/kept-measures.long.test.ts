@@ -7,6 +7,7 @@ import type { TraceEvent } from '../../src/core/trace/event.ts'
 import { usePooledThreads } from '../pooled-threads.ts'
 import { ContinuingHost } from './branch/continuing-host.ts'
 import { frameWith } from './frame-with.ts'
+import { movesOf } from '../manual-moves.ts'
 
 usePooledThreads()
 
@@ -48,7 +49,7 @@ test('after Undo, and when a saved run continues, the first frame has the curves
   await goOn()
   await crash('n2')
   await goOn()
-  const [keptMove, undoneMove] = await host.api['runs.moves'](first.runId)
+  const [keptMove, undoneMove] = await movesOf(host.api, first.runId)
   const undone = await lab.continue(first.runId, undoneMove!.before, { savesLater: true })
   await host.api['runs.list']()
   const { session: reopened } = await host.api['runs.branch'](first.runId, 0, {}, { atEnd: true })

@@ -16,6 +16,7 @@ import { isSoak } from '../soak.ts'
 import { runExperiment, traced } from '../unit/host/traced-run.ts'
 import { frameWith } from './frame-with.ts'
 import { loadHost } from './load-host.ts'
+import { nodeFile } from '../node-file.ts'
 
 usePooledThreads()
 
@@ -102,7 +103,7 @@ test.each(Array.from({ length: isSoak ? 20 : 1 }, (_, i) => i + 1))(
     await host.request('session.pauseWhen', ['decisionOnDisk'])
     const { state } = await frameWith(host, (frame) => frame.state.phase === 'paused')
     expect(state.pausedAt).toEqual({ node: 'n1', moment: 'decisionOnDisk' })
-    const { rows } = await host.api['session.table']('n1', 'commits', 0, 100)
+    const { rows } = await nodeFile(host.api, 'n1', 'commits')
     const decided = events.findLast(
       (event) =>
         event.kind === 'noted' &&
@@ -180,7 +181,7 @@ test('traffic, a request, a setting and a new node are recorded, and replay, re-
       frame.nodes.length === 6 &&
       frame.nodes.every(({ view }) => JSON.stringify(view?.store ?? null).includes('4242')),
   )
-  expect(JSON.stringify(await host.api['session.table']('n6', 'log', 0, 100))).toContain('4242')
+  expect(JSON.stringify(await nodeFile(host.api, 'n6', 'log'))).toContain('4242')
   await frameWith(host, (frame) => frame.state.nowUs > state.nowUs + 300_000)
   expect((await host.api['runs.snapshot'](state.runId, state.nowUs)).nodes).toHaveLength(6)
 

@@ -1,4 +1,5 @@
 /** Every text of a run at its longest, through a kill, a recovery, a continuation and every export. */
+import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { reportFormats } from '../../src/contract/run.ts'
 import { prng } from '../../src/core/base/prng.ts'
@@ -115,13 +116,13 @@ test.for(cases)('the longest texts in %s survive, seed %i', async ([language, se
   const { editable } = await api['reports.draft']({ run: last }, language)
   expect(missingIn(JSON.stringify(editable), written), 'Word').toEqual([])
 
-  const { name: fileName, mediaType, encoding, content } = await api['runs.file'](last)
+  const file = await host.runFile(last, 'faultline')
   const other = (await startHost()).api
   await other['runs.import']({
-    name: fileName,
-    mediaType: mediaType!,
-    encoding: encoding!,
-    content: content!,
+    name: file.name,
+    mediaType: '',
+    encoding: 'base64',
+    content: readFileSync(file.path, 'base64'),
   })
   const imported = await other['runs.open'](last)
   expect(imported).toMatchObject({ ...text, experiment: { name, notes: experiment.notes } })

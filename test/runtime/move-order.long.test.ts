@@ -7,10 +7,13 @@ import type { InterventionAction } from '../../src/core/model/intervention.ts'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
 import { continuedSandbox } from '../../src/host/branch/continue-run.ts'
 import type { RunFile } from '../../src/host/recording/run-file.ts'
+import { startOf } from '../../src/core/branch/undo.ts'
+import type { MoveRow } from '../../src/core/trace/move-row.ts'
 import { usePooledThreads } from '../pooled-threads.ts'
 import { breadth } from '../soak.ts'
 import { ContinuingHost } from './branch/continuing-host.ts'
 import { frameWith } from './frame-with.ts'
+import { movesOf } from '../manual-moves.ts'
 
 usePooledThreads()
 
@@ -127,10 +130,10 @@ class User {
     }
   }
 
-  /** The moves that Undo offers, once the recorder has them all. */
+  /** The moves that Undo offers, once the session has them all. */
   async undoable() {
     for (;;) {
-      const moves = await this.#api['runs.moves'](this.#runId)
+      const moves = await movesOf(this.#api, this.#runId)
       if (moves.length >= this.notes.length) return moves
       await frameWith(this.lab.host, () => true)
     }
@@ -138,7 +141,7 @@ class User {
 
   async undo(count: number): Promise<SessionState> {
     const moves = await this.undoable()
-    expect(moves.map(({ event }) => nameOf(event))).toEqual(this.notes.map(({ traced }) => traced))
+    expect(moves.map(({ row }) => nameOfRow(row))).toEqual(this.notes.map(({ traced }) => traced))
     const state = await this.lab.continue(this.#runId, moves.at(-count)!.before)
     this.notes.splice(-count)
     this.#runId = state.runId
@@ -146,8 +149,13 @@ class User {
   }
 
   async finish(): Promise<RunFile> {
-    return this.lab.finishAfter((await this.undoable()).at(-1)!.event.timeUs + 20_000)
+    return this.lab.finishAfter((await this.undoable()).at(-1)!.row.timeUs + 20_000)
   }
+}
+
+function nameOfRow(row: MoveRow): string {
+  if (row.kind === 'intervention') return row.action.kind
+  return `${row.kind === 'heal' ? 'heal' : row.action.kind} ${row.fault}`
 }
 
 function nameOf(event: TraceEvent): string | [] {
@@ -169,7 +177,7 @@ async function expectSameMoves(lab: ContinuingHost, file: RunFile, notes: readon
   const like = (pattern: string): unknown =>
     expect.stringMatching(new RegExp(pattern.replaceAll(' ', '\\s'), 'i'))
   expect.soft(tracedIn(file), 'trace').toEqual(traced)
-  const times = (await api['runs.moves'](id)).map(({ event }) => event.timeUs)
+  const times = (await movesOf(api, id)).map(({ row }) => startOf(row).timeUs)
   expect.soft(new Set(times).size, 'times').toBe(notes.length)
 
   const { moves } = (await api['runs.list']()).find((run) => run.id === id)!

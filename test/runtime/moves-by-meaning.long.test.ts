@@ -7,6 +7,7 @@ import { usePooledThreads } from '../pooled-threads.ts'
 import { ContinuingHost } from './branch/continuing-host.ts'
 import { frameWith } from './frame-with.ts'
 import { everyNth } from '../soak.ts'
+import { movesOf } from '../manual-moves.ts'
 
 usePooledThreads()
 
@@ -56,7 +57,7 @@ test('the moves of a live pause are recorded with its moment, and a continued ru
     await api['session.inject']({ kind: 'crash', target, atMs: 0, untilMs: null })
   await api['session.inject']({ kind: 'pause', target: 'n2', atMs: 0, untilMs: null })
   await frameWith(lab.host, ({ state }) => state.experiment.faults.length === 4)
-  const moves = await api['runs.moves'](runId)
+  const moves = await movesOf(api, runId)
   const continued = await lab.continue(runId, moves[2]!.before)
   const done = frameWith(lab.host, ({ state }) => state.phase === 'done')
   await api['session.finish']()

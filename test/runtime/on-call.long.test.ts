@@ -132,7 +132,7 @@ describe('a simulated attempt', () => {
     await student.ask('session.act', { kind: 'ask', client: 'u1', operation, byUser: true })
     await student.ask('session.setSpeed', 5)
     await student.ask('session.pause')
-    expect(await student.ask('runs.moves', runId)).toEqual([])
+    expect((await student.ask('session.get'))!.moveRows?.filter(({ isManual }) => isManual) ?? []).toEqual([])
     expect(await student.follow(student.way('repaired'))).toMatchObject({ passed: true, note: null })
     expect(JSON.stringify((await opened).experiment)).toMatch(cause)
     await expect(student.take({ kind: 'restart', node: 'n1' })).rejects.toThrow('has ended')

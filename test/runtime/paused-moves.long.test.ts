@@ -3,6 +3,7 @@ import { sandboxOf, textbookCluster } from '../../src/core/experiment/sandbox.ts
 import { usePooledThreads } from '../pooled-threads.ts'
 import { ContinuingHost } from './branch/continuing-host.ts'
 import { frameWith } from './frame-with.ts'
+import { movesOf } from '../manual-moves.ts'
 
 usePooledThreads()
 
@@ -34,9 +35,9 @@ test('every move of a live pause can be undone before the run resumes, also afte
   await api['session.act']({ kind: 'administer', node: 'n1', command: { kind: 'snapshot' } })
   await frameWith(lab.host, ({ state }) => state.experiment.deeds?.length === 3)
 
-  const moves = await api['runs.moves'](runId)
-  expect(moves.map(({ event }) => (event.kind === 'intervened' ? event.deed : event).kind)).toEqual([
-    'injected',
+  const moves = await movesOf(api, runId)
+  expect(moves.map(({ row }) => (row.kind === 'intervention' ? row.action : row).kind)).toEqual([
+    'fault',
     'ask',
     'administer',
   ])

@@ -17,13 +17,11 @@ import {
 import {
   checkLines,
   checkResult,
-  checkWarnings,
   overallHistoryAnswer,
   type Language,
 } from '../../host/histories/history-result.ts'
 import { isModelFile } from '../../host/histories/model-module.ts'
 import { exitCodes } from '../exit-code.ts'
-import { warn } from '../output/notice.ts'
 import { MappingOutput } from './mapping-output.ts'
 import { printJson, type Terminal } from '../output/terminal.ts'
 import { escapeLine } from '../output/visible-text.ts'
@@ -94,7 +92,6 @@ export async function checkCommand(
     const lines = checkLines(summary, assessment, command.language, command.saveMapping)
     terminal.out(`${lines.map(escapeLine).join('\n')}\n`)
   }
-  for (const warning of checkWarnings(assessment.verdicts)) warn(terminal, warning, command.language)
   mapping.onChecked(assessment.verdicts)
   mapping.end()
   return exitCodes[overallHistoryAnswer(assessment.verdicts)]

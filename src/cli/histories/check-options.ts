@@ -23,7 +23,6 @@ import { languageOption, type CommandContext } from '../command-context.ts'
 import { expandPatterns } from '../path-patterns.ts'
 import { convertCommand } from './convert-command.ts'
 import { modelsCommand } from './models-command.ts'
-import { addOptionAlias } from '../option-alias.ts'
 import { mebibytes, milliseconds, seconds } from '../option-values.ts'
 
 interface ReadFlags {
@@ -70,7 +69,7 @@ export function addHistoryCommands(context: CommandContext): void {
 }
 
 function addCheckCommand({ program, terminal, signal, end }: CommandContext): void {
-  const checking = addReadOptions(program.command('check'))
+  addReadOptions(program.command('check'))
     .description('help.check.description')
     .argument('<file...>', 'help.check.file')
     .option('--clock-skew <time>', 'help.check.clockSkew', milliseconds)
@@ -97,7 +96,6 @@ function addCheckCommand({ program, terminal, signal, end }: CommandContext): vo
       }
       end(await checkCommand(command, terminal, process.stdin, signal))
     })
-  addOptionAlias(checking, '--timeout', '--budget')
 }
 
 function parseTimeout(text: string): number {

@@ -9,7 +9,6 @@ import { saveAs } from '../../host/run/run-experiment.ts'
 import { languageOption, type CommandContext } from '../command-context.ts'
 import { exitCodes } from '../exit-code.ts'
 import { reportSaved, warn } from '../output/notice.ts'
-import { addOptionAlias } from '../option-alias.ts'
 import { numeric, seconds } from '../option-values.ts'
 import { checkNotInputRun, checkRunOutputPath } from '../output/out-file.ts'
 import { runPath } from '../run/run-source.ts'
@@ -30,7 +29,7 @@ interface ExploreCommand {
 }
 
 export function addExploreCommand({ program, terminal, signal, end }: CommandContext): void {
-  const explore = program
+  program
     .command('explore')
     .description('help.explore.description')
     .argument('<run>', 'help.common.run')
@@ -44,7 +43,6 @@ export function addExploreCommand({ program, terminal, signal, end }: CommandCon
     .action(async (run: string, options: Omit<ExploreCommand, 'run'>) =>
       end(await exploreCommand({ run, ...options }, terminal, signal)),
     )
-  addOptionAlias(explore, '--timeout', '--seconds')
 }
 
 async function exploreCommand(

@@ -67,7 +67,6 @@ interface GradeFlags {
 export function addLabsGradeCommand(labs: Command, context: CommandContext): void {
   labs
     .command('grade')
-    .alias('check')
     .description('help.labsGrade.description')
     .argument('<paths...>', 'help.labsGrade.paths')
     .option('--lab <id>', 'help.labsGrade.lab')

@@ -5,7 +5,6 @@ import { startCodeThread } from '../../host/code/code-thread.ts'
 import { pathExists } from '../../platform/node/files.ts'
 import { generatorOption, languageOption, validateWorkers, type CommandContext } from '../command-context.ts'
 import type { InitCommand, SystemTemplate } from './init-command.ts'
-import { addOptionAlias } from '../option-alias.ts'
 import { collect, numeric, seconds } from '../option-values.ts'
 import { addSystemTestOptions, systemTestOf } from '../systems/system-test-options.ts'
 import type { TestCommand } from './test-command.ts'
@@ -47,7 +46,6 @@ export function addTestCommands({ program, terminal, signal, end }: CommandConte
         await thread?.end()
       }
     })
-  addOptionAlias(test, '--timeout', '--for')
   addSystemTestOptions(test)
   program
     .command('init')

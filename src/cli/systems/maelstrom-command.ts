@@ -22,7 +22,6 @@ import {
 } from '../command-context.ts'
 import type { MaelstromFlags } from './maelstrom-test.ts'
 import { warn } from '../output/notice.ts'
-import { addOptionAlias } from '../option-alias.ts'
 import { choiceOf, listOf, milliseconds, numeric, seconds } from '../option-values.ts'
 
 interface ServeFlags {
@@ -63,7 +62,6 @@ export function addMaelstromCommand({ program, terminal, signal, end }: CommandC
     .requiredOption('--bin <file>', 'help.maelstromTest.bin')
   const settings = settingOptions()
   for (const option of settings) test.addOption(option)
-  addOptionAlias(test, '--time-limit', '--timeout')
   test
     .addOption(
       new Option('--experiment <file>', 'help.maelstromTest.experiment').conflicts([

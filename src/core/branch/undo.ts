@@ -16,7 +16,6 @@ import type { Fault } from '../model/fault.ts'
 import { addedNodesOf, initialNodesOf } from '../model/intervention.ts'
 import { eventPositionOf, receiverOf, rowsOfEntries, type MoveRow } from '../trace/move-row.ts'
 import { type RunMoment, driverAt, isBefore } from '../replay/segment.ts'
-import type { TraceEvent } from '../trace/event.ts'
 import { type BranchDifference, type RunParent, segmentsOf } from './branch.ts'
 
 /** Stored with a run that the user has continued, or finished in a pause. */
@@ -30,12 +29,6 @@ export interface SteeredRun {
   readonly experiment: Experiment
   readonly parent?: RunParent | undefined
   readonly moveRows: readonly MoveRow[]
-}
-
-export interface ManualMove {
-  /** Its `injected`, `healed`, `intervened` or `administered` event. */
-  readonly event: TraceEvent
-  readonly before: RunMoment
 }
 
 /** A move starts at its own event if it has one and did not wait for it, and otherwise at its acceptance. */

@@ -46,7 +46,6 @@ export function remedyTrial(experiment: Experiment, eventsMax: number | null): T
     lostQuorum: disruptions.some(({ cause }) => cause === 'no-quorum'),
     endsInOutage: impact?.kind === 'outage' && impact.isOpen,
     hasOutage: downtimes.length > 0,
-    longestOutageMs: values.longestOutageMs ?? 0,
     guaranteedChecks: declaredChecks(experiment).filter((check) => !invariants.includes(check)),
     assumption: assumptionOf(experiment),
     spareCopies: spareCopiesOf(experiment),

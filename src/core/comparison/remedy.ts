@@ -1,5 +1,4 @@
 /** A change of settings that prevents what went wrong in a run, and the rules by which runs confirm one. */
-import { median } from 'd3-array'
 import type { Result } from '../narrative/result/result.ts'
 import {
   isDamaged,
@@ -20,7 +19,6 @@ export interface Trial extends ComparedRun {
   readonly isServed: boolean
   readonly lostQuorum: boolean
   readonly hasOutage: boolean
-  readonly longestOutageMs: number
   readonly endsInOutage: boolean
   /** The checks of the clients' history that the settings guarantee. */
   readonly guaranteedChecks: readonly string[]
@@ -56,10 +54,6 @@ export interface Remedy {
   readonly givesUp: readonly string[]
   /** The kinds of `reservationRules` that apply, the most serious first, each with its number of seeds. */
   readonly reservations: readonly { readonly kind: string; readonly count: number }[]
-  /** The app reads none of these three, which the route offers to programs. Each is null or false unless it changes. */
-  readonly outage: (Omit<MetricChange, 'metric'> & { readonly metric: 'longestOutageMs' }) | null
-  readonly wipes: { readonly before: number; readonly after: number } | null
-  readonly leavesModel: boolean
 }
 
 export interface RemedySearch {
@@ -213,9 +207,6 @@ export function effectsOf(
   const reservations = reservationRules
     .map(({ kind, applies }) => ({ kind, count: countOf(applies) }))
     .filter(({ count }) => count > 0)
-  const has = (wanted: string): boolean => reservations.some(({ kind }) => kind === wanted)
-  const outageMs = (trials: readonly Trial[]): number => median(trials, (one) => one.longestOutageMs) ?? 0
-  const outage = { metric: 'longestOutageMs', before: outageMs(before), after: outageMs(after) } as const
   return {
     assumption: after[0]!.assumption,
     seeds: after.length,
@@ -224,9 +215,6 @@ export function effectsOf(
     price: [...service, ...costs.slice(0, areServedAlike(earlier, now) ? 1 : 0)].map(change),
     givesUp: checksGivenUp(before[0]!, after[0]!),
     reservations,
-    outage: isLarge('answerGapMsMax', outage.before, outage.after) ? outage : null,
-    wipes: has('copies') ? { before: before[0]!.spareCopies!, after: after[0]!.spareCopies! } : null,
-    leavesModel: has('model'),
   }
 }
 

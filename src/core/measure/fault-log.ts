@@ -4,7 +4,7 @@ import type { SystemNote } from '../model/external/system-note.ts'
 import type { LinkMatcher } from '../moves/links.ts'
 import type { EventOf } from '../trace/event.ts'
 import { isInert } from '../trace/fault-effect.ts'
-import { legacyNotation, injectionOf } from '../trace/injection.ts'
+import { injectionOf } from '../trace/injection.ts'
 import { CommandLog } from './command-log.ts'
 import type { FaultBand, FaultReport } from './measures.ts'
 
@@ -40,8 +40,6 @@ export class FaultLog {
       fault,
       kind: faultKind,
       ...injectionOf(event),
-      // Programs written for the first release read this key.
-      text: legacyNotation(event),
       fromUs: timeUs,
       untilUs: null,
       effect: null,

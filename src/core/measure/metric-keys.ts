@@ -2,29 +2,6 @@
 import type { Measures } from './measures.ts'
 import { finiteValue, metricNames, metrics, type KeyOf, type MetricName } from './metrics.ts'
 
-/** The order of the released campaign columns, which scripts may read by position. Newer columns follow them. */
-const releasedCampaignOrder: readonly KeyOf<'campaignKey'>[] = [
-  'availability',
-  'latencyP50Ms',
-  'latencyP99Ms',
-  'messagesPerOperation',
-  'bytesPerOperation',
-  'recoveryMs',
-  'successRate',
-  'outages',
-  'longestOutageMs',
-  'staleReads',
-  'staleReadAgeMsMax',
-  'lostWrites',
-  'divergentKeysMax',
-  'divergentKeysAtEnd',
-  'convergenceMs',
-  'inDoubtMax',
-  'inDoubtAtEnd',
-  'onTimeShare',
-  'dataSafe',
-]
-
 /**
  * The released measures of labs, including those that only labs compute. Each has its own title, `lab.measure.<key>`,
  * which stored results refer to. A newer measure has the title of its metric.
@@ -74,9 +51,7 @@ export const campaignMetrics = metricsBy('campaignKey')
 export const labMetrics = metricsBy('labKey')
 
 /** The columns of a campaign, in order. */
-export const campaignMeasures = [
-  ...new Set([...releasedCampaignOrder, ...Object.keys(campaignMetrics)]),
-] as readonly CampaignMeasure[]
+export const campaignMeasures = Object.keys(campaignMetrics) as readonly CampaignMeasure[]
 
 /** The measures that a lab can name. */
 export const labMeasures = [

@@ -7,7 +7,7 @@ import { bugRemovalMsOf, initialBugOf } from '../model/intervention.ts'
 import { nodeIdsOf } from '../model/identity.ts'
 import { faultsIn } from '../moves/recorded.ts'
 import type { Language } from '../text/language.ts'
-import { textFor, verbatim, type CatalogueText } from '../text/catalogue-text.ts'
+import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import { completeConfig, mutantKey, type ProtocolInfo } from '../protocol/contract.ts'
 import type { KeyFigure } from '../protocol/_parts/key-figure.ts'
@@ -55,14 +55,6 @@ export interface RunNarrative {
   readonly mainIncident: Incident | null
   /** What the nodes said while clients were not served. */
   readonly said: QuotationList | null
-  /** For programs: no screen or report shows these two. Every disruption is listed, so the count is 0. */
-  readonly disruptions: readonly DisruptionRow[]
-  readonly unlistedCount: number
-}
-
-/** A disruption with its period in words, and the ids of its class, cause and ending as texts. */
-type DisruptionRow = Pick<Disruption, 'fromUs' | 'untilUs' | 'faults' | 'blame'> & {
-  readonly [cell in 'time' | 'affected' | 'cause' | 'ending']: CatalogueText
 }
 
 export function summarizeRun(input: NarratedRun): RunNarrative {
@@ -87,8 +79,6 @@ export function summarizeRun(input: NarratedRun): RunNarrative {
       ...(largest === null ? [] : [lengthFigure(largest)]),
     ],
     said: measures && quotationListOf(measures),
-    disruptions: measures?.disruptions.map(rowOf) ?? [],
-    unlistedCount: 0,
     result: answersOf(input, run),
     lines: [
       ...violation.lines,
@@ -166,16 +156,6 @@ function withContext(run: NarratedRun): RunInContext {
 
 function lengthFigure(item: Disruption): KeyFigure {
   return { name: 'disruptionMs', value: lengthUs(item) / 1000, sentence: periodText(item), isImplied: true }
-}
-
-function rowOf(item: Disruption): DisruptionRow {
-  const { fromUs, untilUs, faults, blame } = item
-  const ids = {
-    affected: verbatim(item.affects),
-    cause: verbatim(item.cause),
-    ending: verbatim(item.ending.kind),
-  }
-  return { fromUs, untilUs, faults, blame, time: periodText(item), ...ids }
 }
 
 /** The last fault of the main disruption, else the first of the run; faults present from the start come last. */

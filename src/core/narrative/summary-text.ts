@@ -11,8 +11,6 @@ export interface SummaryText {
   /** The three questions with their short answers. */
   readonly headline: string
   readonly lines: readonly string[]
-  /** For programs: the period, class, cause and ending of each disruption, and the ids of its faults. */
-  readonly disruptions: readonly string[]
   /** The numbers that `lines` explain, by name. */
   readonly keyFigures: { readonly [name: string]: number }
   readonly phases: readonly {
@@ -27,11 +25,6 @@ export function summaryText(summary: RunNarrative, language: Language): SummaryT
   return {
     headline: formatHeadline(result, language),
     lines: lines.map((line) => formatSummaryLine(line, language)),
-    disruptions: summary.disruptions.map(({ time, affected, cause, ending, faults, blame }) => {
-      const cells = [time, affected, cause, ending].map((cell) => formatText(cell, language)).join(', ')
-      const sets = `${blame.method === 'inferred' ? 'inferred: ' : ''}${blame.sets.join(' or ')}`
-      return faults.length === 0 ? cells : `${cells} [${sets}]`
-    }),
     keyFigures: Object.fromEntries(figures.map(({ name, value }) => [name, value])),
     phases: phases.map(({ title, answersPerSecond, waitMs }) => ({
       title: formatText(title, language),

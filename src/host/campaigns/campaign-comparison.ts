@@ -3,9 +3,8 @@ import type { CampaignPlan, Setting } from '../../contract/campaign.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { withMissedMoves } from '../../core/comparison/row-setup.ts'
 import type { ComparedRun, RunFacts } from '../../core/comparison/compared-run.ts'
-import { compareRows, type RowInput } from '../../core/comparison/comparison.ts'
+import { compareRows, type Comparison, type RowInput } from '../../core/comparison/comparison.ts'
 import { assumptionOf, checksFreshness } from '../../core/comparison/guarantees.ts'
-import { withReleasedKeys, type ReleasedComparison } from '../../core/comparison/released-keys.ts'
 import { ownValue } from '../../core/comparison/own-value.ts'
 import { systemOf } from '../../core/comparison/setting-label.ts'
 import { hasRejectedCas, noCasSetting } from '../../core/experiment/shared-workload.ts'
@@ -16,7 +15,7 @@ import { isSafetyCheck } from '../../core/narrative/result/data-answer.ts'
 import type { CampaignFile, StoredSeedResult } from './campaign-file.ts'
 import { cellSettingsOf, cellsOf, type Cell } from './cells.ts'
 
-export function campaignComparison(file: CampaignFile): ReleasedComparison {
+export function campaignComparison(file: CampaignFile): Comparison {
   const { plan } = file
   const plainRows = cellSettingsOf(plan).map((settings, cell) => ({
     // A setting with one value tells no row from another.
@@ -32,7 +31,7 @@ export function campaignComparison(file: CampaignFile): ReleasedComparison {
   }))
   const cells = adaptedCellsOf(plan)
   const rows = plainRows.map((row, cell) => withSetup(row, cells[cell], plan))
-  return withReleasedKeys(compareRows(rows), rows)
+  return compareRows(rows)
 }
 
 const adaptedCells = new WeakMap<CampaignPlan, readonly Cell[]>()

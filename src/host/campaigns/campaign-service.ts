@@ -18,7 +18,6 @@ import type {
   CampaignFormat,
   CampaignPlan,
   CampaignState,
-  ComparisonFormat,
   SavedCampaign,
   Setting,
 } from '../../contract/campaign.ts'
@@ -76,7 +75,6 @@ export class CampaignService {
   #sampling: { readonly key: string; readonly runs: Promise<(SampleRun | null)[]> } | null = null
   #sampleController = new AbortController()
   readonly #remedySearch = new LatestSearch()
-  readonly #settingSearch = new LatestSearch()
 
   constructor(path: string, notify: (state: CampaignState) => void) {
     this.#path = path
@@ -89,15 +87,14 @@ export class CampaignService {
   }
 
   /**
-   * Starts a campaign in place of the current one. If the same campaign is saved, it only runs what that lacks. One that
-   * `isTried` is not kept when the next values of the same run or experiment are tried.
+   * Starts a campaign in place of the current one. If the same campaign is saved, it only runs what that lacks. It is
+   * not kept when the next values of the same run or experiment are tried.
    */
-  start(plan: CampaignPlan, { isTried = false } = {}): Promise<void> {
+  start(plan: CampaignPlan): Promise<void> {
     return this.#launch(async () => {
       const [loadedClass, saved] = [await loadCampaignClass(), await this.#savedCampaigns()]
       const id = loadedClass.idOf(plan)
       const isDiscarded =
-        isTried &&
         this.#triedId === this.#state?.id &&
         subjectOf(this.#state.plan) === subjectOf(plan) &&
         this.#state.progress.done <= discardedRunsMax
@@ -107,7 +104,7 @@ export class CampaignService {
         return loadedClass.resume(this.#path)
       }
       const campaign = loadedClass.replace(plan, this.#path)
-      this.#triedId = isTried ? campaign.id : null
+      this.#triedId = campaign.id
       return campaign
     })
   }
@@ -240,7 +237,7 @@ export class CampaignService {
   }
 
   /** One run of each row. Code from a file is not executed until the user resumes its campaign. */
-  async samples(): Promise<(SampleRun | null)[]> {
+  async #samples(): Promise<(SampleRun | null)[]> {
     const state = await this.state()
     if (state === null || (state.plan.experiment.code !== undefined && !this.#wasLaunched)) return []
     const experiments = this.#campaign!.sampleExperiments(state.result, state.comparison.leaderCut)
@@ -272,7 +269,7 @@ export class CampaignService {
   }
 
   async reportDraft(id: string, language: Language, includesCode = false): Promise<ReportDraft> {
-    const samples = await this.samples()
+    const samples = await this.#samples()
     const [state, text] = [await this.state(), await this.authorText(id)]
     return (await import('./campaign-report.ts')).campaignDraft(
       { ...state!, includesCode },
@@ -280,16 +277,6 @@ export class CampaignService {
       language,
       text,
     )
-  }
-
-  async report(format: ComparisonFormat, language: Language): Promise<FileContent> {
-    const samples = await this.samples()
-    const state = await this.state()
-    if (state === null) throw noCampaignError()
-    const text = state.isRunning ? undefined : await this.authorText(state.id)
-    const { campaignDraft } = await import('./campaign-report.ts')
-    const { name, [format]: content } = campaignDraft(state, samples, language, text)
-    return exportFile(format, `${name}.${format}`, content)
   }
 
   /** Searches on the campaigns' warm threads. Null if the search was cancelled, or replaced by another. */
@@ -303,17 +290,6 @@ export class CampaignService {
     return this.#remedySearch.cancel()
   }
 
-  /** The path of the setting that matters most for the experiment's faults. Null if none does, or after a cancellation. */
-  firstSetting(experiment: Experiment): Promise<string | null> {
-    return this.#settingSearch.run(async (signal) =>
-      (await import('./first-setting.ts')).findFirstSetting(experiment, this.#pool(signal)),
-    )
-  }
-
-  cancelFirstSetting(): Promise<void> {
-    return this.#settingSearch.cancel()
-  }
-
   /** Stops the campaign and keeps its results so far. */
   stop(): Promise<void> {
     return this.#enqueue(() => this.#halt())
@@ -323,13 +299,7 @@ export class CampaignService {
   async close(): Promise<void> {
     this.#sampleController.abort()
     this.#warmUpController.abort()
-    await Promise.allSettled([
-      this.#warmUp,
-      this.stop(),
-      this.cancelRemedies(),
-      this.cancelFirstSetting(),
-      this.#sampling?.runs,
-    ])
+    await Promise.allSettled([this.#warmUp, this.stop(), this.cancelRemedies(), this.#sampling?.runs])
     await this.#workers.close()
   }
 
@@ -482,7 +452,6 @@ export class CampaignService {
       campaign.close()
     }
     try {
-      // Releases up to 0.4.0 replace the current file without keeping it.
       if (this.#triedId !== campaign.id) saved.keep(this.#path)
     } catch (error) {
       // The campaign is in its own file, and is kept again before another takes its place.

@@ -13,7 +13,7 @@ import { UserError } from '../../contract/user-error.ts'
 import { canonicalJson } from '../../core/base/canonical-json.ts'
 import { hashOf } from '../../core/base/hash.ts'
 import type { Json } from '../../core/base/json.ts'
-import type { ReleasedComparison } from '../../core/comparison/released-keys.ts'
+import type { Comparison } from '../../core/comparison/comparison.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import { loadCode } from '../../drivers/code/load-code.ts'
@@ -124,7 +124,7 @@ export class Campaign {
   }
 
   /** The cells so far as rows of a comparison. */
-  get comparison(): ReleasedComparison {
+  get comparison(): Comparison {
     return campaignComparison(this.#file)
   }
 
@@ -195,7 +195,7 @@ export class Campaign {
    */
   sampleExperiments(
     { cells, otherBuild }: CampaignResult,
-    cut?: ReleasedComparison['leaderCut'],
+    cut?: Comparison['leaderCut'],
   ): (Experiment | null)[] {
     const { seeds, cutsLeader } = this.plan
     const seed =

@@ -1,6 +1,5 @@
 import type { HistoryModelInfo } from '../../contract/history.ts'
 import { historyModels } from '../../core/check/history/history-models.ts'
-import { violatesSessionOrder } from '../../core/check/transactions/register-check.ts'
 import { listText } from '../../core/check/transactions/transaction-describer.ts'
 import type { Json } from '../../core/base/json.ts'
 import { offeredChoices, withOpenQuestion } from '../../core/history/open-question.ts'
@@ -30,13 +29,6 @@ export function overallHistoryAnswer(verdicts: readonly Verdict[]): Answer {
   return has('illegal') ? 'illegal' : has('unknown') || verdicts.length === 0 ? 'unknown' : 'ok'
 }
 
-/** Warns of each check that release 0.3.0 would have failed, since nobody reads the output of a job that passes. */
-export function checkWarnings(verdicts: readonly Verdict[]): CatalogueText[] {
-  return verdicts
-    .filter(violatesSessionOrder)
-    .map(({ check: level }) => textFor('isolation.failedBefore', { level }))
-}
-
 /** The command line's JSON output for a checked history. */
 export function checkResult(
   file: string,
@@ -47,7 +39,6 @@ export function checkResult(
   return {
     file,
     answer: overallHistoryAnswer(verdicts),
-    warnings: checkWarnings(verdicts).map((warning) => formatText(warning, language)),
     provisional: verdicts.some((verdict) => isProvisional(summary?.reading, verdict)),
     model,
     summary: summary && summaryJson(summary, verdicts, language),

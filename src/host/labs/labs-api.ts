@@ -26,7 +26,7 @@ import { recordCheckedRun } from './checked-run.ts'
 import { answerObservation } from './lab-observations.ts'
 import type { LabProgressStore } from './progress/lab-progress.ts'
 import type { LabRegistry } from './lab-registry.ts'
-import { labReportApi, type LabReportApi, type PdfPrinter } from './lab-report-api.ts'
+import { labReportApi, type LabReportApi } from './lab-report-api.ts'
 import { findLab, isShipped, stepOf } from './labs.ts'
 import { LiveSteps, type LabRuns } from './live-steps.ts'
 import type { Attempts } from './on-call/attempts.ts'
@@ -56,7 +56,6 @@ export function labsApi(
   code: CodeService,
   runs: LabRuns,
   uploads: Uploads,
-  pdf: PdfPrinter | undefined,
 ): LabsApi {
   const liveSteps = new LiveSteps(runs, library, progress, () =>
     registry.labs.map(({ id }) => registry.find(id)),
@@ -70,7 +69,7 @@ export function labsApi(
     },
     ...programsApi(registry, progress, code),
     ...puzzlesApi(registry, progress),
-    ...labReportApi(registry, progress, library, liveSteps, pdf),
+    ...labReportApi(registry, progress, library, liveSteps),
     ...labPlaysApi((id, step) => registry.step(id, step, ['play', ...illustratedKinds]).step),
     ...teacherApi(teacherPoints, registry, progress, library, uploads),
   }

@@ -43,8 +43,6 @@ export function playsApi(builtInLabs: () => readonly Lab[]): ApiSection<'plays'>
       const { play, revision } = await revisionOf(id, requested, given)
       return { ...(await viewOf(play, state)), revision }
     },
-    'plays.experiment': async (id, state, revision, given) =>
-      workbenchExperiment((await revisionOf(id, revision, given)).play, state),
     'plays.reach': async (id, given) => {
       if (!isGivenPlay(id)) throw new UserError(textFor('play.unknownPlay', { id }))
       const reached = unknownRemark(given) ?? (await reachGiven(id, given))
@@ -63,7 +61,7 @@ async function revisionOf(
   return { play, revision: entry.revision }
 }
 
-export type LabPlaysApi = Pick<AppApi, 'labs.viewPlay' | 'labs.experimentOfPlay' | 'labs.problem'>
+export type LabPlaysApi = Pick<AppApi, 'labs.viewPlay' | 'labs.problem'>
 
 /** A step with a position is played as the play that starts there. */
 export function labPlaysApi(stepOf: (lab: string, step: string) => LabStep): LabPlaysApi {
@@ -81,7 +79,6 @@ export function labPlaysApi(stepOf: (lab: string, step: string) => LabStep): Lab
       if (!isDerived(step)) throw new UserError(textFor('play.unknownPlay', { id }))
       return viewProblem(step, round, answer)
     },
-    'labs.experimentOfPlay': async (lab, step, state) => workbenchExperiment(playOf(lab, step), state),
   }
 }
 

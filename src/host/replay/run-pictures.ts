@@ -3,7 +3,6 @@
  * which come from a replay. The user may have chosen the moments; otherwise the most telling ones are picked.
  */
 import { isClusterEvent } from '../../core/report/result/node-states.ts'
-import { withSides, type PictureWithSides } from '../../core/report/result/picture-sides.ts'
 import type { PicturedRun } from '../../core/report/result/pictured-cluster.ts'
 import {
   chosenPictures,
@@ -27,16 +26,7 @@ const defaultCount = 3
  * checks passes it as `checked`, so that it is not read again.
  */
 export function picturesOfRun(file: RunFile, count = defaultCount, checked?: NarratedRecord): Picture[] {
-  return picturesIn(file, picturedRun(file), count, checked)
-}
-
-/** The same, with the extra keys that the route `runs.pictures` has had in earlier releases. */
-export function picturesWithSides(file: RunFile): PictureWithSides[] {
   const run = picturedRun(file)
-  return picturesIn(file, run, defaultCount).map((picture) => withSides(picture, run))
-}
-
-function picturesIn(file: RunFile, run: PicturedRun, count: number, checked?: NarratedRecord): Picture[] {
   const { durationUs, chosenMoments = [] } = file.record
   if (chosenMoments.length === 0) return automaticPictures(file, run, count, checked ?? checkedRunOf(file))
   const chosen = chosenMoments.map((moment) => ({

@@ -5,7 +5,6 @@ import type { TablePage } from '../../contract/session.ts'
 import type { DoubtQuery, WaitChain, WaitingRequest, WaitQuery } from '../../core/model/results/wait-chain.ts'
 import type { Transcript, TranscriptQuery } from '../../core/transcript/transcript.ts'
 import type { RunMoment } from '../../core/replay/segment.ts'
-import { differingKeys } from '../../core/measure/differing-keys.ts'
 import type { DiskQuery, DiskTable } from '../../core/model/display/disk-table.ts'
 import { imageSource } from '../../core/protocol/_parts/on-disk/image-source.ts'
 import { readDisks } from '../../core/protocol/_parts/on-disk/read-disks.ts'
@@ -85,19 +84,6 @@ export class DebugService {
         disk: replayed.replayState.disk,
       }))
       return readDisks(imageSource(protocol, disks, diskActivity, accounts), query)
-    })
-  }
-
-  /** The number of keys whose replicas differ, at each of these times. */
-  divergentKeyCounts(path: string, timesUs: readonly number[]): Promise<readonly number[]> {
-    return this.#enqueue(path, async (opened) => {
-      const counts: number[] = []
-      for (const timeUs of timesUs) {
-        const { nodes, difference } = await replayTo(opened, timeUs)
-        if (difference !== null) throw divergenceError(opened.written().record, difference)
-        counts.push(differingKeys([...nodes.values()].map((node) => node.view()?.store ?? {})))
-      }
-      return counts
     })
   }
 

@@ -3,7 +3,6 @@ import type { EventWindow, MessageQuery, RunCauses, RunSnapshot, WindowQuery } f
 import type { MessageSample } from '../../contract/session.ts'
 import type { DoubtQuery, WaitChain, WaitingRequest, WaitQuery } from '../../core/model/results/wait-chain.ts'
 import type { Transcript, TranscriptQuery } from '../../core/transcript/transcript.ts'
-import type { ManualMove } from '../../core/branch/undo.ts'
 import type { RunMoment } from '../../core/replay/segment.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { StudentTask } from '../../core/lab/advice/student-task.ts'
@@ -21,18 +20,15 @@ import { messageMarks } from '../replay/message-marks.ts'
 import { DebugService } from '../run-store/debug-service.ts'
 import type { SnapshotStore, WrittenRun } from '../replay/replayed-run.ts'
 import { runCrashes, type RunCrashes } from '../replay/run-crashes.ts'
-import { movesOfRun } from '../replay/run-moves.ts'
 
 /** The queries. They return null once the run has ended, when the library answers them instead. */
 export type InProgressQueries = {
   readonly snapshot: (timeUs: number, seq?: number) => Promise<RunSnapshot | null>
   readonly disks: (timeUs: number, query: DiskQuery, seq?: number) => Promise<DiskTable | null>
-  readonly divergentKeyCounts: (timesUs: readonly number[]) => Promise<readonly number[] | null>
   readonly refusal: (moment: RunMoment | null) => Promise<{ readonly reason: CatalogueText | null } | null>
   readonly transcript: (query: TranscriptQuery) => Promise<Transcript | null>
   readonly doubt: (query: DoubtQuery) => Promise<WaitChain | null>
   readonly waits: (query: WaitQuery) => Promise<readonly WaitingRequest[] | null>
-  readonly moves: () => Promise<readonly ManualMove[] | null>
   readonly chosenMoments: () => readonly ChosenMoment[] | null
   readonly setChosenMoments: (moments: readonly ChosenMoment[], isPaused: boolean) => true | null
   readonly rename: (name: string | undefined) => true | null
@@ -97,8 +93,6 @@ export function createInProgressQueries(writer: Writer): InProgressQueries {
     transcript: (query) => unlessSaved(() => service.transcript(writer.path, query)),
     doubt: (query) => unlessSaved(() => service.doubt(writer.path, query)),
     waits: (query) => unlessSaved(() => service.waits(writer.path, query)),
-    moves: () => unlessSaved(() => movesOfRun(writer.written())),
-    divergentKeyCounts: (timesUs) => unlessSaved(() => service.divergentKeyCounts(writer.path, timesUs)),
     chosenMoments: () => (writer.isSaved ? null : writer.chosenMoments),
     setChosenMoments(moments, isPaused) {
       if (writer.isSaved) return null

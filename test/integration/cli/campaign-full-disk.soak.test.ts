@@ -45,7 +45,7 @@ describe.runIf(process.platform === 'linux')('when no file can grow, as on a ful
     const { ask, child } = await startServer(folder)
     const { plan } = await ask<CampaignState>('campaigns.get')
     execFileSync('prlimit', ['--fsize=0', `--pid=${child.pid}`])
-    await expect(ask('campaigns.start', plan)).rejects.toThrow('.campaign: the write failed')
+    await expect(ask('campaigns.try', plan)).rejects.toThrow('.campaign: the write failed')
     expect(readFileSync(path).equals(stored)).toBe(true)
     expect(readdirSync(folder).filter((name) => name.includes('campaign'))).toEqual(['last.campaign'])
   })

@@ -159,7 +159,7 @@ test.each([
   ],
   ['an EDN file read as JSON', ['good.edn', '--format', 'json'], 'good.edn: line 1, column 2: found'],
   ['an EDN file read as a run file', ['good.edn', '--format', 'run'], 'this is not a run file'],
-  ['a budget of zero', ['good.edn', '--budget', '0'], '--budget: 0 is out of range'],
+  ['a timeout of zero', ['good.edn', '--timeout', '0'], '--timeout: 0 is out of range'],
   [
     'a module that does not export a model',
     ['good.edn', '--model', './no-model.mjs'],
@@ -195,7 +195,7 @@ test.runIf(isSoak)(
       'endless.mjs',
       "export default { name: 'endless', init: 0, step() { for (;;); } }",
     )
-    expect(await faultline('check', join(folder, 'good.edn'), '--model', endless, '--budget', '0.1')).toBe(3)
+    expect(await faultline('check', join(folder, 'good.edn'), '--model', endless, '--timeout', '0.1')).toBe(3)
     expect(printed.out).toContain('unknown linearizable: Not decided: the time limit was reached.')
   },
 )

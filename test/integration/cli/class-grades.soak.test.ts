@@ -59,7 +59,7 @@ test("a class's points match an independent calculation in CSV, JSON, Canvas, Mo
   onTestFinished(() => void vi.unstubAllEnvs())
   const pathOf = (name: string): string => join(folder, name)
   const check = (path: string, ...flags: string[]) =>
-    faultline('labs', 'check', pathOf(path), '--labs', labFolder, ...flags)
+    faultline('labs', 'grade', pathOf(path), '--labs', labFolder, ...flags)
   const texts: string[] = []
   for (const plan of students) texts.push((await completeLab(plan)).content)
   const archive = (name: (index: number) => string) =>

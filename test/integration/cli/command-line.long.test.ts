@@ -283,7 +283,7 @@ describe('invalid input exits 1 with a one-line error', () => {
     ],
     [
       'a missing folder',
-      ['labs', 'check', 'nowhere'],
+      ['labs', 'grade', 'nowhere'],
       /^faultline: nowhere: there is no such file or folder/,
     ],
   ])('%s', async (_what, parameters, message) => {
@@ -423,7 +423,7 @@ describe('faultline lists', () => {
     })
   })
 
-  test.each([['run'], ['presets'], ['protocols'], ['report'], ['serve'], ['labs'], ['labs', 'check']])(
+  test.each([['run'], ['presets'], ['protocols'], ['report'], ['serve'], ['labs'], ['labs', 'grade']])(
     'the usage of %s %s with --help',
     async (...command) => {
       expect(await faultline(...command, '--help')).toBe(0)
@@ -477,7 +477,7 @@ test('error messages are printed in the language given by --language', async () 
   expect(printed.err).toMatch(/checks\[1\]\.kind: "fail-under" 不是检查类型，应为 fault, fail-over/)
 })
 
-describe('faultline labs check', () => {
+describe('faultline labs grade', () => {
   async function writeSubmission(lab: string, step: string, change: object): Promise<string> {
     const submissionFolder = join(folder, lab)
     mkdirSync(submissionFolder, { recursive: true })
@@ -500,7 +500,7 @@ describe('faultline labs check', () => {
 
   test('passes a run in which the learner did what the lab asks for', async () => {
     const submissionFolder = await writeSubmission('leader-dies', 'crash', solvedExperiment)
-    expect(await faultline('labs', 'check', submissionFolder, '--json')).toBe(0)
+    expect(await faultline('labs', 'grade', submissionFolder, '--json')).toBe(0)
     expect(json()).toMatchObject({
       lab: 'leader-dies',
       passed: true,
@@ -513,10 +513,10 @@ describe('faultline labs check', () => {
       ...solvedExperiment,
       faults: [],
     })
-    expect(await faultline('labs', 'check', submissionFolder, '--json')).toBe(2)
+    expect(await faultline('labs', 'grade', submissionFolder, '--json')).toBe(2)
     const grade = json<{ steps: { items: { passed: boolean }[] }[] }>()
     expect(grade.steps[0]!.items.some((item) => !item.passed)).toBe(true)
-    expect(await faultline('labs', 'check', submissionFolder)).toBe(2)
+    expect(await faultline('labs', 'grade', submissionFolder)).toBe(2)
     expect(printed.out).toMatch(
       /^not passed The leader dies \(leader-dies\)\n.*earlier revision.*\n {2}not passed step 4 \(crash\)/,
     )
@@ -529,34 +529,34 @@ describe('faultline labs check', () => {
       config: {},
       faults: solvedExperiment.faults,
     })
-    expect(await faultline('labs', 'check', submissionFolder, '--json')).toBe(2)
+    expect(await faultline('labs', 'grade', submissionFolder, '--json')).toBe(2)
     expect(printed.out).toContain('protocol is multi-paxos, but should be raft.')
     const empty = join(folder, 'empty')
     mkdirSync(empty)
-    expect(await faultline('labs', 'check', empty, '--lab', 'leader-dies')).toBe(2)
+    expect(await faultline('labs', 'grade', empty, '--lab', 'leader-dies')).toBe(2)
     expect(printed.out).toContain('there is no run file live.faultline')
   })
 
   test('fails a run with a different node count, since only faults and seed may change', async () => {
     const submissionFolder = await writeSubmission('leader-dies', 'crash', { ...solvedExperiment, nodes: 3 })
-    expect(await faultline('labs', 'check', submissionFolder)).toBe(2)
+    expect(await faultline('labs', 'grade', submissionFolder)).toBe(2)
     expect(printed.out).toContain('nodes is 3, but should be 5.')
   })
 
   test('reports a truncated submission as refused, and still prints the grades document', async () => {
     writeFileSync(join(folder, 'ada.handin'), '{"kind":"faultline-hand-in","student":"A')
-    expect(await faultline('labs', 'check', folder, '--json')).toBe(1)
+    expect(await faultline('labs', 'grade', folder, '--json')).toBe(1)
     expect(printed.err).toContain('ada.handin: this file is truncated: ask the student to submit it again')
     expect(json()).toMatchObject({ grades: [], refused: [{}], questions: [] })
   })
 
   test.runIf(isSoak)('rejects an unknown step, and a folder whose lab cannot be determined', async () => {
     const submissionFolder = await writeSubmission('leader-dies', 'nonsense', solvedExperiment)
-    expect(await faultline('labs', 'check', submissionFolder)).toBe(1)
+    expect(await faultline('labs', 'grade', submissionFolder)).toBe(1)
     expect(printed.err).toContain('the lab leader-dies has no experiment nonsense, expected live')
     const unnamed = join(folder, 'unnamed')
     mkdirSync(unnamed)
-    expect(await faultline('labs', 'check', unnamed)).toBe(1)
+    expect(await faultline('labs', 'grade', unnamed)).toBe(1)
     expect(printed.err).toContain('cannot tell which lab this is; use --lab')
   })
 })

@@ -63,7 +63,7 @@ test.runIf(isSoak)(
 test('explore exits 0 if no violation is reachable, and 3 if time runs out', async () => {
   expect(await explore('run', '--at', '2.44', '--steps', '3', '--json')).toBe(0)
   expect(JSON.parse(printed.out)).toMatchObject({ depth: 3, violation: null })
-  expect(await explore('run', '--at', '2.44', '--steps', '12', '--seconds', '0')).toBe(3)
+  expect(await explore('run', '--at', '2.44', '--steps', '12', '--timeout', '0')).toBe(3)
 })
 
 test('explore rejects a live run, an out-of-range time or depth, and a time with a Byzantine node', async () => {

@@ -35,19 +35,6 @@ test('every --out has the short form -o', async () => {
   )
 })
 
-test.each([
-  ['test', '--timeout', '--for'],
-  ['explore', '--timeout', '--seconds'],
-  ['check', '--timeout', '--budget'],
-  ['maelstrom test', '--time-limit', '--timeout'],
-  ['labs', 'grade', 'check '],
-  ['labs check', 'labs grade [options]', 'check '],
-])('the help of %s shows %s, and not its other name', async (command, shown, hidden) => {
-  const { out } = await faultline(...command.split(' '), '--help')
-  expect(out).toContain(shown)
-  expect(out).not.toContain(` ${hidden}`)
-})
-
 test('every command, option and argument is described by a key of the catalogue', async () => {
   const help = messagesOf('en', 'help')
   const undescribed = (await allCommands()).flatMap(([name, command]) =>

@@ -16,7 +16,7 @@ beforeEach(() => {
   onTestFinished(() => void vi.unstubAllEnvs())
 })
 
-const check = (...parameters: string[]) => faultline('labs', 'check', '--labs', labFolder, ...parameters)
+const check = (...parameters: string[]) => faultline('labs', 'grade', '--labs', labFolder, ...parameters)
 
 test('every entry of a zip archive is graded, refused with a reason or named as skipped', async () => {
   const withFormulas = {
@@ -172,7 +172,7 @@ test.each([
 })
 
 test('folders without submissions do not count as passed', async () => {
-  const { code, err } = await faultline('labs', 'check', scratchFolder(), scratchFolder())
+  const { code, err } = await faultline('labs', 'grade', scratchFolder(), scratchFolder())
   expect(err).toContain('No submissions were found')
   expect(code).toBe(1)
 })

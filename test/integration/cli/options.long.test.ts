@@ -43,25 +43,28 @@ async function parsedOptions(words: readonly string[]): Promise<unknown> {
 }
 
 test.each([
-  ['test raft', '--for', 'timeout'],
-  ['explore run.faultline --at 1 --steps 1', '--seconds', 'timeout'],
-  ['check history.edn', '--budget', 'timeout'],
-  ['maelstrom test --bin node', '--time-limit', 'timeLimit'],
-])('%s takes its time limit as --timeout or as %s, but not as both', async (command, other, key) => {
+  ['test raft', '--timeout', 'timeout', '--for'],
+  ['explore run.faultline --at 1 --steps 1', '--timeout', 'timeout', '--seconds'],
+  ['check history.edn', '--timeout', 'timeout', '--budget'],
+  ['maelstrom test --bin node', '--time-limit', 'timeLimit', '--timeout'],
+])('%s takes its time limit as %s, and refuses another name', async (command, flag, key, other) => {
   const words = command.split(' ')
-  for (const flag of ['--timeout', other]) {
-    for (const time of ['90', '90s', '1.5min'])
-      expect(await parsedOptions([...words, flag, time])).toMatchObject({ [key]: 90 })
-    expect((await faultline(...words, flag, 'soon')).err).toContain(`${flag}: "soon" is not a valid value`)
-  }
-  const { code, err } = await faultline(...words, other, '5', '--timeout', '5')
-  expect([code, err]).toEqual([1, expect.stringMatching(/ is another name for .*; give only one of them/)])
+  for (const time of ['90', '90s', '1.5min'])
+    expect(await parsedOptions([...words, flag, time])).toMatchObject({ [key]: 90 })
+  expect((await faultline(...words, flag, 'soon')).err).toContain(`${flag}: "soon" is not a valid value`)
+  const { code, out, err } = await faultline(...words, other, '5')
+  expect([code, out, err]).toEqual([1, '', expect.stringContaining(`unknown option '${other}'`)])
+})
+
+test('an unknown command of labs is named, and not the options after it', async () => {
+  const { code, out, err } = await faultline('labs', 'check', 'class', '--csv')
+  expect([code, out, err]).toEqual([1, '', expect.stringContaining("unknown command 'check'")])
 })
 
 test.each([
   [['run'], 5],
   [['labs', 'check-file'], 5],
-  [['labs', 'check'], 256],
+  [['labs', 'grade'], 256],
   [['branch', 'no.faultline', '--at', '1', '--out', 'no-branch.faultline', '--with'], 5],
 ])('%j refuses a file above %i MB', async (command, megabytes) => {
   const path = join(scratchFolder(), 'large.json')

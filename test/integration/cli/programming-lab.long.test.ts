@@ -43,7 +43,7 @@ test('every submission of a class gets a row, with the reason if its code fails'
   for (const [index, [source]] of cases.entries())
     writeFileSync(join(folder, `${index}.handin`), submissionOf(lab, source, index))
   const options = ['--labs', dirname(path), '--data', scratchFolder(), '--seeds', '11..14', '--json']
-  const { code, out } = await faultline('labs', 'check', folder, ...options)
+  const { code, out } = await faultline('labs', 'grade', folder, ...options)
   const { grades } = JSON.parse(out)
   expect(code).toBe(2)
   for (const [index, [source, result]] of cases.entries()) {

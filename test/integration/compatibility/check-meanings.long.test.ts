@@ -59,21 +59,18 @@ test.each([
   ['serializable', 'a transaction that misses an earlier one of its own process'],
   ['snapshot-isolation', 'a transaction that misses an earlier one of its own process'],
   ['read-committed', 'a read of a later write of the same process'],
-])('--check %s warns of %s, which release 0.3.0 failed', async (level, name) => {
+])('--check %s passes %s, and names the level that it violates', async (level, name) => {
   const path = historyFile(named(name))
   const advice = `--level strong-session-${level}`
-  const text = await faultline('check', path, '--check', level)
-  expect(text).toMatchObject({ code: 0, err: expect.stringContaining(advice) as unknown })
-  const json = await faultline('check', path, '--check', level, '--json')
-  expect(json).toMatchObject({ code: 0, err: text.err })
-  expect(JSON.parse(json.out)).toMatchObject({ answer: 'ok', warnings: [expect.stringContaining(advice)] })
+  const { code, out, err } = await faultline('check', path, '--check', level)
+  expect([code, out, err]).toEqual([0, expect.stringContaining(advice), ''])
 })
 
 test.each([
   ['--check', 'a transaction that misses an earlier one of another process'],
   ['--check', 'write skew'],
   ['--level', 'a transaction that misses an earlier one of its own process'],
-])('%s serializable does not warn of %s, on which the releases agree', async (flag, name) => {
-  const { out, err } = await faultline('check', historyFile(named(name)), flag, 'serializable', '--json')
-  expect({ err, ...JSON.parse(out) }).toMatchObject({ err: '', warnings: [] })
+])('%s serializable names no other level for %s', async (flag, name) => {
+  const { out } = await faultline('check', historyFile(named(name)), flag, 'serializable')
+  expect(out).not.toContain('--level strong-session-')
 })

@@ -87,7 +87,7 @@ test('in the CSV, a partly pending step has its earned points, and its pending o
   vi.stubEnv('FAULTLINE_DATA', scratchFolder())
   onTestFinished(() => void vi.unstubAllEnvs())
   const submission = join(releasedFixtures, '79d9bcb0/hand-ins/own-puzzle.handin')
-  const { out } = await faultline('labs', 'check', submission, '--labs', labs, '--csv')
+  const { out } = await faultline('labs', 'grade', submission, '--labs', labs, '--csv')
   const [row] = parse(out, { bom: true, columns: true })
   const [name, pending] = Object.entries(row).at(-1)!
   expect([name, pending]).toEqual([expect.stringMatching(/step 5.*, points pending$/), '1'])
@@ -145,7 +145,7 @@ test.runIf(isSoak)(
     vi.stubEnv('FAULTLINE_DATA', join(release, 'data'))
     onTestFinished(() => void vi.unstubAllEnvs())
     const grade = async (...flags: string[]) => {
-      const { code, out } = await faultline('labs', 'check', path, '--json', ...flags)
+      const { code, out } = await faultline('labs', 'grade', path, '--json', ...flags)
       return { code, points: (JSON.parse(out) as { grades: [SubmissionGrade] }).grades[0].points }
     }
     expect(await grade()).toEqual({ code: 0, points: 17 })

@@ -57,7 +57,7 @@ describe.each(releasesInFull.filter(storesCode))('release %s', (release) => {
   test.each(Object.entries(expected.grades))(
     '%s has its points, attempts, answers and code',
     async (name, grade) => {
-      const { code, out, err } = await faultline('labs', 'check', at('hand-ins', name), '--json')
+      const { code, out, err } = await faultline('labs', 'grade', at('hand-ins', name), '--json')
       expect(code, out + err).toBe(0)
       const [graded] = (JSON.parse(out) as { grades: [SubmissionGrade] }).grades
       expect(workOf(graded)).toMatchObject(grade)
@@ -69,7 +69,7 @@ describe.each(releasesInFull.filter(storesCode))('release %s', (release) => {
     'the unfinished work for %s keeps its points',
     async (lab, grade) => {
       const { grades } = await faultlineJson<{ grades: [SubmissionGrade] }>(
-        ...['labs', 'check', at('puzzles', `${lab}.handin`), '--json'],
+        ...['labs', 'grade', at('puzzles', `${lab}.handin`), '--json'],
       )
       expect(workOf(grades[0])).toMatchObject(grade)
     },

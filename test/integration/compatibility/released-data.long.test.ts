@@ -18,7 +18,6 @@ import type { ReportDocument } from '../../../src/core/report/document.ts'
 import type { IncidentAccount } from '../../../src/core/report/happened/account.ts'
 import type { Side } from '../../../src/core/report/lab/side-by-side.ts'
 import type { RunStep } from '../../../src/core/report/steps/run-steps.ts'
-import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import type { MoveRow } from '../../../src/core/trace/move-row.ts'
 import { readRunFile } from '../../../src/host/recording/run-file.ts'
 import { parsePlayState } from '../../../src/renderer/stores/library/play-address.ts'
@@ -45,6 +44,7 @@ import {
   type Expected,
   type NodeFiles,
 } from './released-answers.ts'
+import { manualMoves } from '../../manual-moves.ts'
 
 usePooledThreads('history-check')
 
@@ -219,7 +219,7 @@ function releasedDataTests(set: string, release: string): void {
 
   // Where the release recorded its grades, released-code.long.test.ts compares those.
   test.each(expected.grades === undefined ? expected.handIns : [])('%s passes', async (name) => {
-    const { code, out, err } = await faultline('labs', 'check', at('hand-ins', name))
+    const { code, out, err } = await faultline('labs', 'grade', at('hand-ins', name))
     expect(code, out + err).toBe(0)
   })
 
@@ -469,17 +469,17 @@ async function checkHandmade(
   ask: ServerProcess['ask'],
   { handmade = {}, continues }: Expected['data'],
 ): Promise<void> {
-  const wordsOf = (event: TraceEvent): unknown[] => {
-    if (event.kind === 'injected') return [event.faultKind, event.outside]
-    if (event.kind === 'intervened') return [event.deed.kind, 'mutant' in event.deed && event.deed.mutant]
-    return [event.kind === 'healed' ? event.faultKind : event.kind]
+  const wordsOf = (row: MoveRow, { faults }: RunDetail['measures']): unknown[] => {
+    if (row.kind === 'intervention') return [row.action.kind, 'mutant' in row.action && row.action.mutant]
+    const { kind, outside } = faults.find(({ fault }) => fault === row.fault)!
+    return [kind, row.kind === 'fault' && outside]
   }
   for (const [id, run] of Object.entries(handmade)) {
-    const moves = await ask<{ event: TraceEvent; before: { seq: number } }[]>('runs.moves', id)
+    const detail = await ask<RunDetail>('runs.open', id)
     const shown = {
-      parent: (await ask<RunDetail>('runs.open', id)).parent ?? null,
-      moves: moves
-        .map(({ event, before }) => [...wordsOf(event), before.seq].filter(Boolean).join(' '))
+      parent: detail.parent ?? null,
+      moves: manualMoves(detail)
+        .map(({ row, before }) => [...wordsOf(row, detail.measures), before.seq].filter(Boolean).join(' '))
         .join(),
       moments: await ask('runs.chosenMoments', id),
       text: await ask('reports.text', { run: id }),

@@ -24,6 +24,7 @@ import { breadth, everyNth, isSoak } from '../../soak.ts'
 import { loadExample } from '../../unit/code/sources.ts'
 import { frameWith } from '../frame-with.ts'
 import { ContinuingHost } from './continuing-host.ts'
+import { movesOf } from '../../manual-moves.ts'
 
 usePooledThreads()
 
@@ -40,10 +41,10 @@ const crash = (target: string): Fault => ({ kind: 'crash', target, atMs: 0, unti
 /** Makes a move, and waits until the run lists it. */
 async function move({ host }: ContinuingHost, channel: string, argument: unknown): Promise<unknown> {
   const { runId } = (await host.api['session.get']())!.state
-  const { length } = await host.api['runs.moves'](runId)
+  const { length } = await movesOf(host.api, runId)
   const answer = await host.request(channel, [argument])
   do await frameWith(host, () => true)
-  while ((await host.api['runs.moves'](runId)).length === length)
+  while ((await movesOf(host.api, runId)).length === length)
   return answer
 }
 
@@ -65,7 +66,7 @@ test('a live continuation keeps the leader, its timers, the unsynced write and t
     shown.nodes.map(({ view, activity }) => ({ view: { role: view!.role, log: view!.log }, activity })),
   )
   expect(events).toContainEqual(expect.objectContaining({ kind: 'injected', timeUs: 0 }))
-  expect(await lab.host.api['runs.moves'](runId)).toEqual([])
+  expect(await movesOf(lab.host.api, runId)).toEqual([])
   expect(await lab.host.api['runs.snapshot'](runId, atUs)).toEqual(shown)
   const { messages } = await lab.host.api['session.inFlight']()
   const arrivals = [...parent.after(wrote.seq)].filter((event) => event.kind === 'delivered')
@@ -107,8 +108,8 @@ test.for(
     await move(lab, 'session.heal', fault)
     await move(lab, 'session.inject', crash('n3'))
     await move(lab, 'session.act', { kind: 'intercept', next: { to: 'n1' }, how: { kind: 'drop' } })
-    const moves = await api['runs.moves'](first.runId)
-    expect(moves.map(({ event }) => event.kind)).toEqual(['injected', 'healed', 'injected', 'intervened'])
+    const moves = await movesOf(api, first.runId)
+    expect(moves.map(({ row }) => row.kind)).toEqual(['fault', 'heal', 'fault', 'intervention'])
     const { atUs, seq } = moves[0]!.before
     expect((await api['runs.snapshot'](first.runId, atUs, seq)).nodes.every(({ up }) => up)).toBe(true)
     if (first.databases !== undefined) {
@@ -127,8 +128,9 @@ test.for(
       faults: [{ kind: 'crash', untilMs: null }, scheduled],
       deeds: [],
     })
-    expect(await api['runs.moves'](second.runId)).toEqual(moves.slice(0, 1))
-    expect(await api['runs.moves'](first.runId)).toEqual(moves)
+    const moments = async (id: string) => (await movesOf(api, id)).map(({ before }) => before)
+    expect(await moments(second.runId)).toEqual([moves[0]!.before])
+    expect(await moments(first.runId)).toEqual(moves.map(({ before }) => before))
     await lab.finishAfter(atUs)
     expect((await api['runs.branchTree'](second.runId)).branches).toMatchObject([
       {
@@ -156,7 +158,7 @@ test.runIf(isSoak)(
     const { runId } = await lab.continue(parent.record.id, { atUs: 1_000_000 })
     await move(lab, 'session.act', { kind: 'configure', config: { heartbeatMs: 40 } })
     for (const node of ['n4', 'n5']) await move(lab, 'session.act', { kind: 'addNode', node })
-    const session = await lab.continue(runId, (await lab.host.api['runs.moves'](runId)).at(-1)!.before, {
+    const session = await lab.continue(runId, (await movesOf(lab.host.api, runId)).at(-1)!.before, {
       speed: 0.2,
     })
     expect(session.experiment.nodes).toBe(4)
@@ -194,7 +196,7 @@ test('after Undo, a coordinator has its decision on disk and unsent: it leaves o
   await lab.host.api['session.pauseWhen']('decisionOnDisk')
   const { runId } = (await frameWith(lab.host, ({ state }) => state.phase === 'paused')).state
   await move(lab, 'session.inject', crash('n1'))
-  const { before } = (await lab.host.api['runs.moves'](runId))[0]!
+  const { before } = (await movesOf(lab.host.api, runId))[0]!
   const sentBeforeRestart = (run: RunFile): string[] => {
     const later = [...run.after(before.seq!)]
     const restartSeq = later.find(({ kind }) => kind === 'started')?.seq ?? Infinity
@@ -361,7 +363,7 @@ test('a moment that is chosen in a pause lacks its later moves, is saved, and pa
       { atUs, caption },
     ])
   }
-  const undone = await lab.continue(runId, (await api['runs.moves'](runId))[1]!.before)
+  const undone = await lab.continue(runId, (await movesOf(api, runId))[1]!.before)
   const chosen = await api['runs.chosenMoments'](runId)
   const down: string[][] = []
   for (const { atUs, seq } of chosen)

@@ -232,9 +232,9 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
 
   test('a test whose time is too short for its faults is unknown, and is kept, unlike a pass', async () => {
     const { path, left } = writeAdapter('')
-    const short = await faultline('test', '--system', path, '--for', '10ms')
+    const short = await faultline('test', '--system', path, '--timeout', '10ms')
     expect([short.code, short.out]).toEqual([3, expect.stringMatching(/too short to test: pause/)])
-    const { code, out } = await faultline('test', '--system', path, '--for', '10ms', '--nemesis', 'kill')
+    const { code, out } = await faultline('test', '--system', path, '--timeout', '10ms', '--nemesis', 'kill')
     expect([code, out]).toEqual([
       0,
       expect.stringMatching(
@@ -249,7 +249,7 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
     [['--seeds', '3'], /does not take --seeds/],
     [['protocol.ts'], /does not take protocol\.ts/],
     [['--set', 'faults=[]'], /does not take --set faults/],
-    [['--for', '0'], /--for: the time must be more than 0/],
+    [['--timeout', '0'], /--timeout: the time must be more than 0/],
     [['--timeout', '0'], /--timeout: the time must be more than 0/],
     [['--nemesis', 'partition'], /a single node has no links/],
   ])('test --system with %j is refused before anything starts', async (words, message) => {

@@ -118,7 +118,7 @@ export class LiveStepPlayer {
   }
 
   async report(): Promise<string> {
-    return (await this.server.ask<FileContent>('labs.report', this.#lab, 'md', 'en', this.#student)).content
+    return (await this.server.ask<{ md: string }>('labs.reportDraft', this.#lab, 'en', this.#student)).md
   }
 
   /** The submission is uploaded, as that of a long run has to be. */

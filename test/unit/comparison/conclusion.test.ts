@@ -4,7 +4,6 @@ import { compareRows, type RowInput } from '../../../src/core/comparison/compari
 import { conclusionOf, conclusionText, statementRules } from '../../../src/core/comparison/conclusion.ts'
 import { differenceRules, signTest } from '../../../src/core/comparison/differences.ts'
 import { assumptionOf } from '../../../src/core/comparison/guarantees.ts'
-import { withReleasedKeys } from '../../../src/core/comparison/released-keys.ts'
 import { RowWording } from '../../../src/core/comparison/row-wording.ts'
 import { systemOf } from '../../../src/core/comparison/setting-label.ts'
 import { textFor } from '../../../src/core/text/catalogue-text.ts'
@@ -346,23 +345,6 @@ test.each([
 ])('the values of %s read as a sentence', (path, values, sentence) => {
   const rows = values.map((value, i) => rowOf([{ path, value }], lossIn(i === 0 ? 1 : 0)))
   expect(textOf(rows)).toMatch(sentence)
-})
-
-test('a comparison has the keys that the route of 0.5.0 gave it', () => {
-  // The first row is slower in 18 seeds and sends more messages in 17; seeds 4 to 18 have both.
-  const slow = rowOf([], (seed) => ({
-    latencyP50Ms: seed <= 18 ? 9 : 2,
-    messagesPerAnswer: seed >= 4 ? 9 : 4,
-    longestOutageMs: seed,
-  }))
-  const rows = [slow, rowOf([]), rowOf([])]
-  const released = withReleasedKeys(compareRows(rows), rows)
-  expect(released).toMatchObject({ support: { count: 15, of: 20 }, alike: [1, 2] })
-  expect(released.rows[0]!.typical).toMatchObject({ longestOutageMs: 10.5, onTimeShare: null })
-  expect(withReleasedKeys(compareRows(rows.slice(1)), rows.slice(1))).toMatchObject({
-    support: null,
-    alike: [],
-  })
 })
 
 test('a rule that a move switches off is named, unless the rows vary that move or the bug is secret', () => {

@@ -39,17 +39,6 @@ test.each(reservationRules)(
   },
 )
 
-test('a remedy has the keys that the route of 0.5.0 gave it', () => {
-  const before = trials(() => ({ longestOutageMs: 3000 }))
-  const after = trials(() => ({ longestOutageMs: 200, spareCopies: 0, guarantee: 'beyond' }))
-  expect(effectsOf(before, after)).toMatchObject({
-    outage: { metric: 'longestOutageMs', before: 3000, after: 200 },
-    wipes: { before: 1, after: 0 },
-    leavesModel: true,
-  })
-  expect(effectsOf(before, before)).toMatchObject({ outage: null, wipes: null, leavesModel: false })
-})
-
 test.each([
   [{ availability: 0.9 }, true],
   [{ availability: 0.7 }, false],

@@ -7,6 +7,7 @@ import { createHost, type Host } from '../../../src/host/host.ts'
 import { scratchFolder } from './scratch-folder.ts'
 import { failoverLab } from '../../e2e/released-lab.ts'
 import { usePooledThreads } from '../../pooled-threads.ts'
+import { nodeFile } from '../../node-file.ts'
 
 usePooledThreads()
 
@@ -94,7 +95,7 @@ describe('a simulated run on the workbench', () => {
     const faulty = await waitForFrame((frame) => frame.state.activeFaults.some((fault) => fault.id === id))
     expect(faulty.state.nowUs).toBeGreaterThanOrEqual(paused.state.nowUs)
     expect(faulty.state.experiment.faults).toHaveLength(2)
-    const tables = await host.api['session.tables']('n2')
+    const { tables } = await nodeFile(host.api, 'n2')
     expect(tables.length).toBeGreaterThan(0)
     await host.request('session.heal', [id])
     const done = waitForPhase('done')
@@ -156,7 +157,7 @@ test('a live run accepts faults, can be paused, and is saved to the library', as
   ])
   const crashed = await waitForFrame((frame) => frame.nodes.some((node) => !node.up))
   expect(crashed.state.activeFaults.map((fault) => fault.id)).toEqual([id])
-  expect((await host.api['session.tables']('n1')).length).toBeGreaterThan(0)
+  expect((await nodeFile(host.api, 'n1')).tables.length).toBeGreaterThan(0)
   await host.request('session.heal', [id])
   await waitForFrame((frame) => frame.nodes.every((node) => node.up))
   await host.request('session.finish', [])

@@ -140,11 +140,6 @@ test.each([
     { checks: [{ kind: 'verdict', check: 'R1', answer: 'ok' }] },
     /^steps\[1\]\.solution: the step also passes without/,
   ],
-  [
-    'took the first election for a failover in 0.6.0',
-    { checks: [{ kind: 'fail-over' }], solution: { finishAtMs: 2000 } },
-    /^steps\[1\]\.solution: fails with seed 1/,
-  ],
 ])('a live step that %s is valid, with the warnings that it deserves', async (_, change, warning) => {
   const { problems, warnings } = await checkLabWith({ ...finishedEarly, ...change })
   expect(english(problems)).toBe('')

@@ -31,8 +31,8 @@ function run(experiment: Experiment) {
     history: () => historyOf(events),
   })
   const [summary, chinese] = [summaryText(runSummary, 'en'), summaryText(runSummary, 'zh-CN')]
-  for (const { headline, lines, disruptions } of [summary, chinese])
-    expect([headline, ...lines, ...disruptions].join(' ')).not.toMatch(
+  for (const { headline, lines } of [summary, chinese])
+    expect([headline, ...lines].join(' ')).not.toMatch(
       /\{\w+[}:]|\b(story|figure|disruption)\.\w|literal:|NaN|undefined/,
     )
   /** The measures with the blame that re-runs find. */
@@ -44,7 +44,7 @@ function run(experiment: Experiment) {
     events,
     story: runSummary,
     summary,
-    text: [summary.headline, ...summary.lines, ...summary.disruptions].join(' '),
+    text: [summary.headline, ...summary.lines].join(' '),
   }
 }
 
@@ -107,7 +107,6 @@ describe('a crash and a partition that leave no quorum', () => {
 
   it('are both blamed, in the JSON, a thumbnail and the Quorum track', () => {
     const { summary, story: runSummary, quorum } = run(experiment)
-    expect(summary.disruptions[1]).toBe('3.5 to 7.0 s, all, no-quorum, healed [inferred: f1,f2]')
     expect(summary.keyFigures).toMatchObject({ quorumLostMs: 7_000 - 3_500, failoverMs: expect.any(Number) })
     expect(runSummary.moments.map(({ atUs }) => atUs)).toContain(3_500_000)
     expect(quorum!.filter(({ state }) => state === 'lost')).toEqual([

@@ -8,7 +8,7 @@ import { formatText } from '../../../src/core/text/format.ts'
 import { historyOf } from '../../../src/core/trace/history.ts'
 import { workloadDefaults } from '../../../src/core/workload/workload.ts'
 import { readPresets } from '../../../src/host/presets/presets.ts'
-import { picturesOfRun, picturesWithSides } from '../../../src/host/replay/run-pictures.ts'
+import { picturesOfRun } from '../../../src/host/replay/run-pictures.ts'
 import { breadth } from '../../soak.ts'
 import { randomExperiment } from '../../storm/statements/random-experiment.ts'
 import { runExperiment } from '../host/traced-run.ts'
@@ -32,37 +32,6 @@ function framedIn({ disks }: Picture): string[] {
 }
 
 describe('The pictures of a result', () => {
-  test('give a program the caption, the sides of the network and what the cluster lacks', async () => {
-    const run = await runExperiment({
-      ...preset('leader-dies'),
-      driver: 'simulated',
-      nodes: 3,
-      durationSeconds: 4,
-      faults: [
-        { kind: 'partition', shape: 'isolate', target: 'n3', atMs: 1000, untilMs: 2500 },
-        { kind: 'crash', target: 'n1', atMs: 3000, untilMs: null },
-        { kind: 'crash', target: 'n2', atMs: 3000, untilMs: null },
-      ],
-    })
-    const { file } = savedRun(run)
-    const chosenMoments = [2_400_000, 3_900_000].map((atUs) => ({ atUs, caption: `At ${atUs}` }))
-    const [divided, down] = picturesWithSides({ ...file, record: { ...file.record, chosenMoments } })
-    expect(formatText(divided!.caption, 'en')).toBe('At 2400000')
-    expect(divided).toMatchObject({
-      lack: null,
-      sides: [
-        { isApart: false, heading: { tone: 'ok' }, cards: [{ nodes: ['n1'] }, { nodes: ['n2'] }] },
-        { isApart: true, heading: { tone: 'lost' }, cards: [{ nodes: ['n3'] }] },
-      ],
-    })
-    const leader = divided!.sides[0]!.cards.find(({ state }) => state === 'leading')!
-    expect([leader.role, leader.behind, leader.items.length > 0]).toEqual(['raft.role.leader', 0, true])
-    expect(down).toMatchObject({
-      lack: { tone: 'lost' },
-      sides: [{ heading: null, cards: [{ state: 'down' }, { state: 'down' }, { nodes: ['n3'] }] }],
-    })
-  })
-
   test('show the clients that wait after the leader’s crash, its successor, and its return as a follower', async () => {
     const { pictures, measures } = await picturedRun(preset('leader-dies'))
     const [first, second] = measures.leaders.map(({ node }) => node)

@@ -34,7 +34,7 @@ export const registerCheck: HistoryCheck = (input) => {
 export function levelCheck(level: IsolationLevel): HistoryCheck {
   return (input) => {
     const [name, constraint] = searchFor(level, input.history.order) ?? []
-    // A level that holds with the order of each session, which these checks included up to 0.3.0, holds without it.
+    // A level that holds with the order of each session holds without it.
     const inSessions = isolationChecks[level]!({ ...input, constraint: 'sessions' })
     const isDecided = constraint === 'sessions' || inSessions.answer === 'ok'
     const searched = isDecided
@@ -44,16 +44,10 @@ export function levelCheck(level: IsolationLevel): HistoryCheck {
     const named = isProved ? searched : registerCheck({ ...input, extraOptions: { level } })
     const verdict = searched && searched.answer === named.answer ? searched : { ...named, check: level }
     if (verdict.answer === 'illegal' || inSessions.answer !== 'illegal') return verdict
-    const data = { ...(verdict.witness.data as object | null), violatesSessionOrder: true }
     const second = textFor('isolation.notInSessions', { level })
     const sentence = textFor('text.spaced', { first: verdict.sentence, second })
-    return { ...verdict, sentence, witness: { ...verdict.witness, data } }
+    return { ...verdict, sentence }
   }
-}
-
-/** Whether a level that is not violated would be if it included the order of each session. */
-export function violatesSessionOrder({ witness }: Verdict): boolean {
-  return (witness.data as { readonly violatesSessionOrder?: true } | null)?.violatesSessionOrder === true
 }
 
 /** Whether a transaction read a value from another. Without that, `registerCheck` may find no evidence for `ok`. */

@@ -20,7 +20,7 @@ export interface ChartFault {
   readonly plannedUntilUs?: number
   /** `made`: by hand, so that the result neither blames nor clears it. */
   readonly state: 'blamed' | 'unblamed' | 'made' | 'active' | 'planned'
-  /** An attempt that a lab's step did not accept. It is grey whatever harm it did. The API has released this name. */
+  /** An attempt that a lab's step did not accept. It is grey whatever harm it did. */
   readonly isUnaccepted?: true
   readonly remark: string | null
   /** The fault's effects, for its tooltip. */

@@ -56,12 +56,10 @@ function hiddenRunApi(api: Api, symptoms: Symptoms): Partial<Api> {
       api['runs.transcript'](id, { ...query, timeUs: upToEnd(query.timeUs), hidesFaults: true }),
     'runs.waits': async () => [],
     'runs.doubt': async () => [],
-    'runs.moves': async () => [],
     'runs.refusal': async () => textFor('run.attempt.onlyActions'),
     'runs.chosenMoments': api['runs.chosenMoments'],
     'runs.setChosenMoments': api['runs.setChosenMoments'],
     'runs.rename': api['runs.rename'],
-    'runs.copies': api['runs.copies'],
     'runs.save': api['runs.save'],
   }
 }
@@ -78,7 +76,6 @@ function sessionApi(api: Api, attempts: Attempts): Partial<Api> {
   return {
     'session.inject': (fault) => unlessOnCall(() => api['session.inject'](fault)),
     'session.heal': (fault) => unlessOnCall(() => api['session.heal'](fault)),
-    'session.administer': (node, command) => unlessOnCall(() => api['session.administer'](node, command)),
     'session.act': (action) =>
       isOwnRequest(action) ? api['session.act'](action) : unlessOnCall(() => api['session.act'](action)),
     'session.setSpeed': (speed) =>
@@ -92,13 +89,6 @@ function sessionApi(api: Api, attempts: Attempts): Partial<Api> {
       return symptoms.endUs === Infinity
         ? api['session.disks'](symptoms.diskQuery(query))
         : api['runs.disks'](session.state.runId, Math.floor(symptoms.endUs), symptoms.diskQuery(query))
-    },
-    'session.tables': async (node) =>
-      attempts.current?.symptoms.isGone(node) ? [] : api['session.tables'](node),
-    async 'session.table'(node, ...page) {
-      if (attempts.current?.symptoms.isGone(node))
-        throw new UserError(textFor('run.attempt.destroyed', { node }))
-      return api['session.table'](node, ...page)
     },
   }
 }

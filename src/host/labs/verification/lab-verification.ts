@@ -51,29 +51,11 @@ export interface SeedCounts {
 /** The delay that a live step must allow a student who acts by hand. */
 const hesitationMs = 60_000
 
-/** One entry for each experiment step without an incident. In a lab that release 0.6.0 accepted, problems are only warnings. */
+/** One entry for each experiment step without an incident. */
 export function verifyExperiments(
   lab: Lab,
   solutions: ReadonlyMap<string, StepSolutions>,
   counts: SeedCounts = { solution: 10, wrongAttempt: 10 },
-): StepVerification[] {
-  const isValid = (results: StepVerification[]): boolean =>
-    results.every(({ problems }) => problems.length === 0)
-  const results = verifyBy('current', lab, solutions, counts)
-  if (isValid(results) || lab.format > 5 || !isValid(verifyBy('0.6.0', lab, solutions, counts)))
-    return results
-  return results.map((result) => ({
-    ...result,
-    problems: [],
-    warnings: [...result.problems, ...result.warnings],
-  }))
-}
-
-function verifyBy(
-  rules: Trial['rules'],
-  lab: Lab,
-  solutions: ReadonlyMap<string, StepSolutions>,
-  counts: SeedCounts,
 ): StepVerification[] {
   const results = lab.steps
     .filter((step) => step.kind === 'experiment')
@@ -101,7 +83,6 @@ function verifyBy(
       const { solution, wrongAttempts } = solutions.get(step.id)!
       const against = step.against === null ? null : (baselines.get(step.against) ?? null)
       const trial = {
-        rules,
         lab,
         path: `steps[${lab.steps.indexOf(step)}]`,
         seed: seedOf(step, round),
@@ -154,8 +135,6 @@ function seedOf({ experiment: { seed } }: ExperimentStep, round: number): number
 
 /** One step with one seed. */
 interface Trial {
-  /** Release 0.6.0 kept the planned length of a run that was finished early, and took any first leader for a successor. */
-  readonly rules: 'current' | '0.6.0'
   readonly lab: Lab
   readonly path: string
   readonly seed: number
@@ -165,27 +144,16 @@ interface Trial {
 
 function evaluate(
   attempt: Attempt,
-  { rules, seed, against, result }: Trial,
+  { seed, against, result }: Trial,
 ): { run: LabRun; failed: LabCheckItem[] } {
   const step = { ...result.step, experiment: { ...result.step.experiment, seed } }
   // An attempt that chooses a seed keeps it.
   const keepsSeed = attempt.experiment.seed !== result.step.experiment.seed
-  const {
-    experiment: recorded,
-    events,
-    moveRows,
-  } = simulateAttempt(keepsSeed ? attempt : { ...attempt, experiment: { ...attempt.experiment, seed } })
-  const { durationSeconds } = rules === 'current' ? recorded : attempt.experiment
-  const experiment = { ...recorded, durationSeconds }
+  const { experiment, events, moveRows } = simulateAttempt(
+    keepsSeed ? attempt : { ...attempt, experiment: { ...attempt.experiment, seed } },
+  )
   const verdicts = checkTrace(checkSetup(experiment), events)
-  const run = {
-    experiment,
-    events,
-    moveRows,
-    verdicts,
-    measures: measureRun(experiment, events),
-    ...(rules !== 'current' && { appVersion: rules }),
-  }
+  const run = { experiment, events, moveRows, verdicts, measures: measureRun(experiment, events) }
   return { run, failed: evaluateStep(step, run, against).items.filter(({ passed }) => !passed) }
 }
 

@@ -122,7 +122,7 @@ export const useRuns = defineStore('runs', () => {
   }
 
   const deadlines = useDeadlines()
-  const file = (id: string): Promise<Download> => apiClient().request('runs.file', id, false)
+  const file = (id: string): Promise<Download> => apiClient().request('runs.file', id)
   /** A report is large, so the host writes it to a file. If it cannot, as on a full disk, it sends the content. */
   function reportFile(id: string, format: ReportFormat, language: Language): Promise<Download | FileContent> {
     const parameters = [id, format, language, ...deadlines.parameter(id)] as const

@@ -4,11 +4,12 @@ import { ownMoves } from '../../../../src/core/branch/undo.ts'
 import { isOpenEnded } from '../../../../src/core/experiment/sandbox.ts'
 import type { RunMoment } from '../../../../src/core/replay/segment.ts'
 import { continuableMoment, continuedSandbox } from '../../../../src/host/branch/continue-run.ts'
-import { movesOfRun } from '../../../../src/host/replay/run-moves.ts'
 import type { RecordedRun } from '../../../../src/host/recording/recorded-run.ts'
 import { injected, started, traceOf } from '../../moves/hand-made.ts'
 import { savedRun } from '../../report/saved-run.ts'
 import { sampleRun } from '../sample-run.ts'
+import { manualMoves } from '../../../manual-moves.ts'
+import { eventPositionOf } from '../../../../src/core/trace/move-row.ts'
 
 const manual = {
   faults: ['f2'],
@@ -45,18 +46,20 @@ const fileOf = (change: Partial<RecordedRun> = {}) =>
 const movesMs = [500, 600, 700, 800, 900, 1_000, 1_100]
 
 test('the moves are the user’s own, in order, and each is undone from just before its event', () => {
-  const moves = movesOfRun(fileOf())
-  expect(moves.map(({ event }) => event.timeUs / 1000)).toEqual(movesMs)
-  for (const { event, before } of moves)
-    expect(before).toEqual({ atUs: event.timeUs - 1, seq: event.seq - 1 })
-  expect(movesOfRun(savedRun(recorded).file)).toEqual([])
+  const moves = manualMoves(fileOf().record)
+  const events = moves.map(({ row }) => eventPositionOf(row)!)
+  expect(events.map(({ timeUs }) => timeUs / 1000)).toEqual(movesMs)
+  expect(moves.map(({ before }) => before)).toEqual(
+    events.map(({ timeUs, seq }) => ({ atUs: timeUs - 1, seq: seq - 1 })),
+  )
+  expect(manualMoves(savedRun(recorded).file.record)).toEqual([])
 })
 
 test.each([...movesMs, 1_200])(
   'going on from before %i ms keeps the earlier moves and the schedule, and drops the later moves',
   async (ms) => {
     const file = fileOf()
-    const moment = movesOfRun(file)[movesMs.indexOf(ms)]?.before ?? { atUs: 1000 * ms - 1 }
+    const moment = manualMoves(file.record)[movesMs.indexOf(ms)]?.before ?? { atUs: 1000 * ms - 1 }
     const run = await continuedSandbox(file, moment)
     const since = <T>(atMs: number, item: T): T[] => (atMs < ms ? [item] : [])
     const { faults, deeds = [], nodes } = run.experiment

@@ -1,8 +1,5 @@
-import { rmSync } from 'node:fs'
-import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import type { CampaignState } from '../../../../src/contract/campaign.ts'
-import { textbookCluster } from '../../../../src/core/experiment/sandbox.ts'
 import { createHost, type Host } from '../../../../src/host/host.ts'
 import { readPresets } from '../../../../src/host/presets/presets.ts'
 import { scratchFolder } from '../scratch-folder.ts'
@@ -24,7 +21,7 @@ describe('the campaigns of a host', () => {
   test('a campaign reports its progress, a failed seed can be saved to the library, and the campaign is kept', async () => {
     const host = await createHost({ dataFolder: scratchFolder(), shell: 'browser' })
     const ended = waitForState(host, ({ isRunning }) => !isRunning)
-    await host.request('campaigns.start', [plan])
+    await host.request('campaigns.try', [plan])
     const { result, problem, progress } = await ended
     expect(problem).toBeNull()
     expect(progress).toMatchObject({ done: 6, of: 6 })
@@ -36,26 +33,27 @@ describe('the campaigns of a host', () => {
     expect(saved).toMatchObject({ seed: first.seed, mutant: 'answers-reads-locally', driver: 'simulated' })
     expect(verdicts.find((verdict) => verdict.check === check)!.answer).toBe('illegal')
     await expect(host.request('campaigns.saveRun', [[], 1])).rejects.toThrow('is not a cell of this campaign')
-    const { content } = await host.api['campaigns.report']('html', 'en')
+    const { id: firstId } = (await host.api['campaigns.get']())!
+    const subject = { campaign: firstId }
+    const { html: content } = await host.api['reports.draft'](subject, 'en')
     expect(content.match(/<circle class="shape[^>]*data-seed/g), 'a dot per run').toHaveLength(6)
     expect(content.match(/data-row="availability"/g), 'a curve per row').toHaveLength(2)
 
     // A replaced campaign is saved, is not run again, and can be deleted and restored.
-    const { id: firstId } = (await host.api['campaigns.get']())!
-    const subject = { campaign: firstId }
     const text = {
       about: { author: 'A', question: 'Q', prediction: '', conclusion: 'Local reads are stale' },
       notes: '',
     }
     await host.request('reports.setText', [subject, text])
     const other = waitForState(host, (state) => state.id !== firstId && !state.isRunning)
-    await host.request('campaigns.start', [{ ...plan, grid: [], seeds: { from: 1, upTo: 1 } }])
+    await host.request('campaigns.try', [{ ...plan, grid: [], seeds: { from: 1, upTo: 1 } }])
     await other
+    await host.request('campaigns.save', [])
     await expect(host.api['reports.setText'](subject, text)).rejects.toThrow('Another comparison')
     const listed = async () => (await host.api['campaigns.list']('en')).map(({ runs }) => runs)
     expect(await listed()).toEqual([1, 6])
     const again = waitForState(host, (state) => state.id === firstId)
-    await host.request('campaigns.start', [plan])
+    await host.request('campaigns.try', [plan])
     expect((await again).result.runs).toBe(6)
     await host.request('campaigns.delete', [firstId])
     expect([await listed(), await host.api['campaigns.get']()]).toEqual([[1], null])
@@ -101,40 +99,6 @@ describe('the campaigns of a host', () => {
     expect(await listed()).toEqual(['first 0,2', 'first 0,3', 'second 0,4'])
     await host.close()
   })
-
-  test('a finished comparison stays saved when an earlier release discards the current campaign', async () => {
-    const options = { dataFolder: scratchFolder(), shell: 'browser' } as const
-    const first = await createHost(options)
-    const ended = waitForState(first, ({ isRunning }) => !isRunning)
-    await first.request('campaigns.start', [{ ...plan, seeds: { from: 1, upTo: 1 } }])
-    const { id } = await ended
-    await first.close()
-    rmSync(join(options.dataFolder, 'last.campaign'))
-
-    const next = await createHost(options)
-    expect(await next.api['campaigns.list']('en')).toMatchObject([{ id, runs: 2, of: 2 }])
-    await next.close()
-  })
-
-  test('the first setting is the election timeout after a failover, and the size after a lost quorum', async () => {
-    const host = await createHost({ dataFolder: scratchFolder(), shell: 'browser' })
-    const firstSetting = (...targets: string[]) => {
-      const faults = targets.map((target) => ({ kind: 'crash', target, atMs: 1200, untilMs: null }) as const)
-      const cluster = textbookCluster('raft')
-      return host.api['campaigns.firstSetting']({
-        ...cluster,
-        name: 'Crashes',
-        durationSeconds: 4,
-        faults: [...cluster.faults, ...faults],
-      })
-    }
-    expect(await firstSetting('leader')).toBe('config.electionTimeoutMs')
-    expect(await firstSetting('n1', 'n2', 'n3')).toBe('nodes')
-    const cancelled = firstSetting('leader')
-    await host.api['campaigns.cancelFirstSetting']()
-    expect(await cancelled).toBeNull()
-    await host.close()
-  })
 })
 
 // Closing the host must kill threads that are at work, so these are not pooled.
@@ -144,13 +108,13 @@ test('a campaign resumes its remaining seeds after a restart, and a rejected pla
   await expect(first.request('campaigns.resume', [])).rejects.toThrow('No campaign has been started')
   const started = waitForState(first, ({ progress }) => progress.done > 0)
   const longer = { ...plan, seeds: { from: 1, upTo: 12 } }
-  await Promise.all([first.request('campaigns.start', [longer]), first.request('campaigns.start', [longer])])
+  await Promise.all([first.request('campaigns.try', [longer]), first.request('campaigns.try', [longer])])
   await started
   await first.close()
 
   const next = await createHost(options)
   const impossible = { ...plan, grid: [{ path: 'nodes', values: [99] }] }
-  await expect(next.request('campaigns.start', [impossible])).rejects.toThrow('out of range')
+  await expect(next.request('campaigns.try', [impossible])).rejects.toThrow('out of range')
   const { done } = (await next.api['campaigns.get']())!.progress
   expect(done).toBeGreaterThan(0)
   expect(done).toBeLessThan(24)

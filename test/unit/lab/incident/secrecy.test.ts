@@ -152,7 +152,7 @@ test.each(incidentIds)('%s has its causes once it is revealed, and its repairs o
 })
 
 const query = { width: 1 } as DiskQuery
-const steering = ['session.inject', 'session.heal', 'session.administer', 'session.act']
+const steering = ['session.inject', 'session.heal', 'session.act']
 const revealing = [
   'runs.summary',
   'runs.report',
@@ -169,13 +169,10 @@ function guarded(attempts: Attempts): (channel: string, ...parameters: unknown[]
     ...steering,
     ...revealing,
     'runs.disks',
-    'runs.moves',
     'runs.transcript',
     'runs.waits',
     'runs.doubt',
     'session.disks',
-    'session.tables',
-    'session.table',
   ]
   const summary = {
     moves: 'secret',
@@ -247,7 +244,6 @@ describe('The routes, for the saved run of a failed attempt,', () => {
     const { summary, hidesCauses } = (await ask('runs.open', 'failed')) as RunDetail
     expect([summary.durationUs, hidesCauses]).toEqual([endUs, true])
     expect(await ask('runs.window', 'failed')).toMatchObject({ of: symptoms.events(events).length })
-    expect(await ask('runs.moves', 'failed')).toEqual([])
     expect(await ask('runs.snapshot', 'failed', 2 * endUs)).toMatchObject({
       atUs: endUs,
       nodes: [{ tables: [] }, { tables: ['log'] }],
@@ -296,8 +292,6 @@ describe('An attempt in progress', () => {
 
   test('shows no file of a destroyed node', async () => {
     const { ask } = inProgress()
-    expect([await ask('session.tables', 'n1'), await ask('session.tables', 'n2')]).toEqual([[], ['n2']])
-    await expect(ask('session.table', 'n1')).rejects.toThrow('n1')
     expect(await ask('session.disks', query)).toMatchObject([{ destroyed: ['n1'] }])
   })
 
