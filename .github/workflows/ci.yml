@@ -55,13 +55,6 @@ jobs:
         run: sudo apt-get update && sudo apt-get install -y --no-install-recommends fonts-noto-cjk redis-server redis-sentinel postgresql etcd-server
       - run: npm ci --ignore-scripts
       - run: npm run test:long -- ${{ matrix.stages }}
-      - name: Keep the time of each test file
-        if: ${{ !cancelled() }}
-        uses: actions/upload-artifact@v6
-        with:
-          name: times-${{ matrix.stages }}
-          path: node_modules/.tmp/reports/times.tsv
-          if-no-files-found: ignore
       - name: Keep what the failed tests saw
         if: failure()
         uses: actions/upload-artifact@v6

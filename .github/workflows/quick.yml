@@ -24,13 +24,6 @@ jobs:
           cache: npm
       - run: npm ci --ignore-scripts
       - run: npm test -- --keep-going
-      - name: Keep the time of each test file
-        if: ${{ !cancelled() }}
-        uses: actions/upload-artifact@v6
-        with:
-          name: times-${{ inputs.system }}
-          path: node_modules/.tmp/reports/times.tsv
-          if-no-files-found: ignore
       - name: Keep what the failed tests saw
         if: failure()
         uses: actions/upload-artifact@v6

@@ -1,5 +1,5 @@
-import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync } from 'node:fs'
+import { join, normalize, sep } from 'node:path'
 import { announce, timeSince } from './announcement.mjs'
 import { build, buildWebEdition, ensureBuilt } from './app-build.mjs'
 import { isInterrupted, stopIfInterrupted } from './child.mjs'
@@ -12,24 +12,15 @@ import { measureSlowdown } from './slowness.mjs'
 import { lint, types } from './source-checks.mjs'
 import { addTallies, emptyTally, tallyOfReport, formatTally } from './tally.mjs'
 import { testStages, tierFilter } from './test-stages.mjs'
-import {
-  fileListPath,
-  filesOfReport,
-  nameInRepository,
-  slowQuickFiles,
-  timesFile,
-  timeTable,
-  unfinishedFiles,
-} from './test-times.mjs'
 import { runTool } from './tool.mjs'
 
 const checks = { types, lint, build }
-const failure = { tally: { ...emptyTally, failed: 1 }, files: [] }
+const failure = { tally: { ...emptyTally, failed: 1 }, ranFiles: [] }
 const keepGoingFlag = '--keep-going'
 
 /**
  * Runs the named stages (all stages of the tier if none is named) up to the first that fails, or all of them with
- * `--keep-going`, and finally prints the timings and one line of counts. Other arguments go to the test runners, for
+ * `--keep-going`, and finally prints one line of counts. Other arguments go to the test runners, for
  * example `npm test -- unit -t prng`.
  */
 export async function runStages(args, tier = 'quick') {
@@ -43,12 +34,7 @@ export async function runStages(args, tier = 'quick') {
     results.push(...(await runGroup(waiting.shift(), { tier, requested, runnerArgs })))
     if (results.some(isRed) && !args.includes(keepGoingFlag)) break
   }
-  const isWholeQuickTier = tier === 'quick' && requested.length + runnerArgs.length + waiting.length === 0
-  const files = results.flatMap((result) => result.files)
-  const timesPath = inReports('times.tsv')
-  writeFileSync(timesPath, timesFile(files))
-  print(['', ...timeTable(results, files), ...(isWholeQuickTier ? slowQuickFiles(files) : [])].join('\n'))
-  print([`== the time of each file: ${nameInRepository(timesPath)}`, ...missingDataNotes(tier)].join('\n'))
+  print(['', ...missingDataNotes(tier)].join('\n'))
   print(`== all stages: ${timeSince(startedAtMs)}`)
   if (results.some(isRed)) print(`== failed: ${namesOf(results.filter(isRed))}`)
   if (waiting.length > 0)
@@ -95,28 +81,27 @@ function runGroup(group, request) {
 async function runPart(stages, request) {
   const startedAtMs = Date.now()
   const result = await executeStages(stages, request.tier, request.runnerArgs)
-  const idle = isRed(result) ? [] : stages.filter((stage) => isIdle(stage, result.files, request))
+  const idle = isRed(result) ? [] : stages.filter((stage) => isIdle(stage, result, request))
   for (const { name } of idle) print(`== ${name} ran no test`)
   const tally = addTallies(result.tally, { ...emptyTally, failed: idle.length })
   const name = namesOf(stages)
   print(`== ${name}: ${formatTally(tally)} in ${timeSince(startedAtMs)}`)
-  return { tally, files: result.files, name, ms: Date.now() - startedAtMs }
+  return { tally, name }
 }
 
 /** A stage that was named must run a test, unless a filter may have left it none. */
-function isIdle({ name, kind, folders }, files, { requested, runnerArgs }) {
+function isIdle({ name, kind, folders }, { tally, ranFiles }, { requested, runnerArgs }) {
   if (kind === 'check' || !requested.includes(name) || runnerArgs.length > 0) return false
-  return !files.some(
-    (file) => file.hasRun && folders.some((folder) => file.name.startsWith(`test/${folder}/`)),
-  )
+  if (kind === 'playwright') return tally.passed === 0
+  return !ranFiles.some((file) => folders.some((folder) => file.startsWith(fromRoot('test', folder) + sep)))
 }
 
-/** Returns `{ tally, files }`, where `files` has the time of each test file. */
+/** Returns `{ tally, ranFiles }`, where `ranFiles` are the Vitest files in which a test passed. */
 async function executeStages(stages, tier, runnerArgs) {
   const [{ kind, name }] = stages
   try {
     if (kind === 'check')
-      return (await checks[name]()) === 0 ? { tally: { ...emptyTally, passed: 1 }, files: [] } : failure
+      return (await checks[name]()) === 0 ? { tally: { ...emptyTally, passed: 1 }, ranFiles: [] } : failure
     if (stages.some((stage) => stage.needsBuild) && !(await ensureBuilt())) return failure
     return await (kind === 'vitest' ? runVitest : runPlaywright)(stages, tier, runnerArgs)
   } catch (error) {
@@ -132,16 +117,9 @@ async function runVitest(stages, tier, runnerArgs) {
   // Without a project, Vitest would run them all.
   if (folders.length === 0) throw new Error(`${namesOf(stages)} has no test file in this tier`)
   const projects = folders.flatMap((folder) => ['--project', folder])
-  const reporters = [
-    '--reporter=default',
-    '--reporter=./build/bootstrap/file-reporter.mjs',
-    '--reporter=json',
-    `--outputFile.json=${reportPath}`,
-  ]
+  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${reportPath}`]
   const args = ['run', '--config', 'test/vitest.config.ts', ...projects, ...reporters, ...runnerArgs]
-  const env = { ...runnerEnvironment(tier), FAULTLINE_FILE_LIST: fileListPath(reportPath) }
-  const { code } = await runTool('vitest', args, { env })
-  for (const file of unfinishedFiles(reportPath)) print(`== did not end: ${file}`)
+  const { code } = await runTool('vitest', args, { env: runnerEnvironment(tier) })
   return readAndSaveReport('vitest', name, reportPath, code)
 }
 
@@ -149,7 +127,7 @@ async function runPlaywright([{ name, config, needsWebEdition }], tier, runnerAr
   const { path: chromium, reason } = await (name === 'desktop' ? ensureDesktop() : ensureChromium())
   if (reason !== undefined) {
     print(`skipped: ${reason}`)
-    return { tally: { ...emptyTally, skipped: 1 }, files: [] }
+    return { tally: { ...emptyTally, skipped: 1 }, ranFiles: [] }
   }
   // The quick specs leave out the web edition and the Chinese screens.
   const hasLongSpecs = tier === 'long' || tier === 'soak'
@@ -186,10 +164,12 @@ function inReports(name) {
 }
 
 function readAndSaveReport(kind, name, reportPath, code) {
-  const result = { tally: tallyOfReport(kind, reportPath, code), files: filesOfReport(kind, reportPath) }
-  rmSync(fileListPath(reportPath), { force: true })
-  if (existsSync(reportPath)) renameSync(reportPath, inReports(`${name}.json`))
-  return result
+  const tally = tallyOfReport(kind, reportPath, code)
+  if (!existsSync(reportPath)) return { tally, ranFiles: [] }
+  const { testResults = [] } = JSON.parse(readFileSync(reportPath, 'utf8'))
+  renameSync(reportPath, inReports(`${name}.json`))
+  const ran = testResults.filter((file) => file.assertionResults.some(({ status }) => status === 'passed'))
+  return { tally, ranFiles: ran.map((file) => normalize(file.name)) }
 }
 
 function hasTests(folder, tier) {

@@ -11,8 +11,6 @@ const stages = ['quick', 'checks', 'desktop', 'sweeps', 'live', 'browser']
 /** Passes two tests and skips one, unless its arguments end with `$BAD`; then it runs `$DOES`. */
 const standIn = `#!/bin/bash
 echo "called: $(basename "$0") $* [\${FAULTLINE_SYSTEM_INSTALL:-}] $(stat -c %a ..)"
-mkdir -p node_modules/.tmp/reports
-printf '%s\\t0.0\\t%s\\n' "$#.0" "\${!#}" > node_modules/.tmp/reports/times.tsv
 if [ "\${!#}" = "\${BAD:-}" ]; then eval "$DOES"; exit; fi
 echo '== part: 2 passed, 0 failed, 1 skipped in 1 s'
 echo '2 passed, 0 failed, 1 skipped'
@@ -48,15 +46,13 @@ async function outcomeOf({ ended }: ReturnType<typeof start>) {
 const green = (names: string[]) => names.map((name) => `${name}: green`)
 
 describe.runIf(process.platform === 'linux')('.ci/run', () => {
-  test('starts with a plain `npm test` in a private folder, adds up all stages, and keeps their times', async () => {
+  test('starts with a plain `npm test` in a private folder, and adds up all stages', async () => {
     const { stdout, ...outcome } = await outcomeOf(start({ FAULTLINE_SYSTEM_INSTALL: '1' }))
     expect(outcome).toEqual({ code: 0, verdicts: green(stages), last: '12 passed, 0 failed, 6 skipped' })
     expect(stdout.match(/^called: .*/gm)!.slice(0, 2)).toEqual([
       'called: npm test [] 700',
       'called: npm run test:long -- types lint tidy [1] 755',
     ])
-    const times = readFileSync(join(/times\.tsv\), are in (.*)/.exec(stdout)![1]!, 'times.tsv'), 'utf8')
-    expect(times.match(/\S+$/gm)).toEqual(['package', 'tidy', 'runtime', 'e2e', '@soak', 'test'])
   })
 
   test.each([

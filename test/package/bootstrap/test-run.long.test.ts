@@ -1,5 +1,5 @@
 /** Runs the stage runner and the real Vitest on stand-in test files. */
-import { readFileSync, symlinkSync } from 'node:fs'
+import { symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { rootFolder } from '../../../src/platform/node/shipped.ts'
@@ -24,7 +24,7 @@ function start(files: Record<string, string>, args: string[] = []) {
   const script = `const { runStages } = await import('./build/bootstrap/test-run.mjs')
     process.exitCode = await runStages(${JSON.stringify(args)}).catch((error) => error.exitCode)`
   const env = { NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE }
-  return { clone, ...clone.run(process.execPath, ['--input-type=module', '-e', script], { env }) }
+  return clone.run(process.execPath, ['--input-type=module', '-e', script], { env })
 }
 
 const lastLines = (text: string, count: number): string[] => text.trimEnd().split('\n').slice(-count)
@@ -40,16 +40,10 @@ describe.skipIf(process.platform === 'win32')('a test run', () => {
     expect(code).toBe(1)
   })
 
-  test('goes on with --keep-going, and keeps the time of every file', async () => {
-    const { clone, ended } = start({ 'unit/a': fails, 'runtime/b': passes }, ['--keep-going'])
-    const { code, stdout } = await ended
+  test('goes on with --keep-going', async () => {
+    const { code, stdout } = await start({ 'unit/a': fails, 'runtime/b': passes }, ['--keep-going']).ended
     expect(lastLines(stdout, 2)).toEqual(['== failed: unit', '1 passed, 1 failed'])
     expect(code).toBe(1)
-    const times = readFileSync(clone.path('node_modules/.tmp/reports/times.tsv'), 'utf8')
-    expect(times.match(/(?<=^\d+\.\d\t\d+\.\d\t).*/gm)!.sort()).toEqual([
-      'test/runtime/b.test.ts',
-      'test/unit/a.test.ts',
-    ])
   })
 
   test('is red if a stage that was named skips all its tests, or has none', async () => {
@@ -61,29 +55,20 @@ describe.skipIf(process.platform === 'win32')('a test run', () => {
     expect(code).toBe(1)
   })
 
-  test('shows a failure while a file hangs; interrupted, it names that file, counts, and starts no further stage', async () => {
+  test('shows a failure while a file hangs; interrupted, it counts, and starts no further stage', async () => {
     const hangs = `test('hangs', () => new Promise(() => console.log('hanging')))`
     const run = start({ 'unit/a': fails, 'unit/b': hangs, 'runtime/c': passes }, ['--keep-going'])
-    await run.printed(/== FAILED test\/unit\/a\.test\.ts > adds\n +expected 2 to be 3/)
+    await run.printed(/×.* adds/)
     await run.printed(/hanging/)
     const { code, stdout } = await run.interrupt()
-    expect(stdout).toContain('== did not end: test/unit/b.test.ts')
     expect(stdout).not.toContain('== runtime')
     expect(lastLines(stdout, 1)).toEqual(['0 passed, 1 failed'])
     expect(code).toBe(130)
   })
 
-  test('names the file that was running when Vitest was killed, and no file that had ended', async () => {
-    const kills = `test('kills', async () => {
-      await new Promise((resolve) => process.once('SIGUSR2', resolve) && console.log('pid', process.pid, 'waits'))
-      process.kill(process.ppid, 'SIGKILL')
-      process.kill(process.pid, 'SIGKILL')
-    })`
-    const run = start({ 'unit/a': fails, 'unit/b': kills })
-    await run.printed(/== FAILED test\/unit\/a\.test\.ts/)
-    process.kill(Number(await run.printed(/(?<=pid )\d+(?= waits)/)), 'SIGUSR2')
-    const { code, stdout } = await run.ended
-    expect(stdout.match(/^== did not end: .*/gm)).toEqual(['== did not end: test/unit/b.test.ts'])
+  test('is red if Vitest is killed', async () => {
+    const kills = `test('kills', () => [process.ppid, process.pid].forEach((pid) => process.kill(pid, 'SIGKILL')))`
+    const { code, stdout } = await start({ 'unit/a': kills }).ended
     expect(lastLines(stdout, 1)).toEqual(['0 passed, 1 failed'])
     expect(code).toBe(1)
   })
