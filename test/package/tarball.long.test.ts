@@ -19,6 +19,7 @@ import { callApi } from '../bench/lab-process.ts'
 import { isSoak } from '../soak.ts'
 import { linkOffences } from '../tidy/document-rule.ts'
 import { failuresIn, helpExamples, pages, parseFailuresIn, submission } from './documented-commands.ts'
+import { stepsOf } from './documented-steps.ts'
 import { installTarball, type Installation, type User } from './installed-tarball.ts'
 
 let installation: Installation
@@ -214,6 +215,21 @@ describe.skipIf(process.platform === 'win32')('The installed tarball', () => {
     test('works under node:test', async () => {
       save('library.test.mjs', `import { test } from 'node:test'\n${suite}`)
       expect(await shell('node --test --test-reporter=tap library.test.mjs')).toMatch(/# pass 6\n# fail 0/)
+    })
+
+    test('runs the examples of the manual', async () => {
+      const { home } = installation.newUser()
+      const files = pages
+        .flatMap(({ versions }) => stepsOf(versions[0]!))
+        .filter((step) => step.kind === 'file')
+      writeFileSync(join(home, 'package.json'), '{ "type": "module" }')
+      for (const { name, text } of files) if (name.endsWith('.ts')) writeFileSync(join(home, name), text)
+      // The Node.js that started npm may be too old for TypeScript.
+      const { stdout } = await promisify(execFile)(process.execPath, ['--test', '--test-reporter=tap'], {
+        cwd: home,
+        env: {},
+      })
+      expect(stdout).toMatch(/# pass 3\n# fail 0/)
     })
 
     test.runIf(isSoak)('works under Vitest', async () => {

@@ -26,7 +26,11 @@ export function addLabsCommand(context: CommandContext): void {
   // Since `labs` has an action, the parser would take an unknown command for its argument, and blame the options after it.
   program.hook('preSubcommand', (_, command) => {
     const name = program.args[1] ?? '-'
-    if (command === labsCommand && !name.startsWith('-') && !command.commands.some((one) => one.name() === name))
+    if (
+      command === labsCommand &&
+      !name.startsWith('-') &&
+      !command.commands.some((one) => one.name() === name)
+    )
       command.error(`error: unknown command '${name}'`)
   })
   addLabsGradeCommand(labsCommand, context)
