@@ -7,7 +7,7 @@ import { isIncidentStep } from './incident/incident.ts'
 import { shufflesOf, withShuffle } from './incident/shuffle.ts'
 
 /**
- * The names from which a lab's work was drawn, where the student has since taken another. Starting over discards the
+ * The names from which a lab's work was drawn, and which it keeps under any later name. Starting over discards the
  * `runs` (experiments and incidents), but not the first answers to the `problems` (drawn states and puzzles).
  */
 export type DrawnFor = { readonly [part in 'problems' | 'runs']?: string }
@@ -18,8 +18,8 @@ export type DrawnFor = { readonly [part in 'problems' | 'runs']?: string }
  */
 export function withStudentSeeds(lab: Lab, student: string, drawnFor: DrawnFor = {}): Lab {
   if (!isPersonalized(lab)) return lab
-  const problemSeed = studentSeed(lab.id, drawnFor.problems ?? student)
-  const runSeed = studentSeed(lab.id, drawnFor.runs ?? student)
+  const names = { problems: student, runs: student, ...drawnFor }
+  const [problemSeed, runSeed] = [studentSeed(lab.id, names.problems), studentSeed(lab.id, names.runs)]
   const steps = lab.steps.map((step) => {
     const subject = lab.steps.find(({ id }) => id === (illustrationOf(step).whatHappened ?? step.id))
     if (isIncidentStep(subject)) {
@@ -32,7 +32,7 @@ export function withStudentSeeds(lab: Lab, student: string, drawnFor: DrawnFor =
       ? { ...step, experiment: { ...step.experiment, seed: runSeed } }
       : step
   })
-  return { ...lab, steps }
+  return { ...lab, steps, drawnFor: names }
 }
 
 export function studentSeed(lab: string, student: string): number {
@@ -47,14 +47,12 @@ export function isPersonalized({ steps }: Pick<Lab, 'steps'>): boolean {
   return steps.some((step) => drawnPartOf(step) !== null)
 }
 
-/** Names `student` for each part of the lab in which a step that depends on the name is begun. */
-export function drawnForStudent(
-  { steps }: Lab,
-  student: string,
-  isBegun: (step: string) => boolean,
-): DrawnFor {
-  const parts = steps.flatMap((step) => (isBegun(step.id) ? (drawnPartOf(step) ?? []) : []))
-  return Object.fromEntries(parts.map((part) => [part, student]))
+/** The names from which these steps of a student's lab are drawn. */
+export function namesOfSteps({ steps, drawnFor = {} }: Lab, ids: readonly string[]): DrawnFor {
+  const parts = steps.filter(({ id }) => ids.includes(id)).map(drawnPartOf)
+  return Object.fromEntries(
+    Object.entries(drawnFor).filter(([part, name]) => name !== '' && parts.some((one) => one === part)),
+  )
 }
 
 function drawnPartOf(step: LabStep): keyof DrawnFor | null {

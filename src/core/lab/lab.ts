@@ -1,3 +1,4 @@
+import type { DrawnFor } from './for-student.ts'
 import type { Experiment } from '../experiment/experiment.ts'
 import type { FaultKind } from '../model/fault.ts'
 import type { GeneratorVersion } from '../model/settings/generator.ts'
@@ -61,6 +62,8 @@ export interface Lab {
    * Present only on an earlier revision of a lab. `release` is the release whose labs and presets were used to read it.
    */
   readonly earlier?: { readonly release: string | null }
+  /** Present only on a lab that has been personalized. */
+  readonly drawnFor?: DrawnFor
 }
 
 export interface LabOption {

@@ -175,7 +175,7 @@ export class LabRegistry {
     const { all, checkedRuns } = this.#progress
     for (const { id } of this.#outlines)
       if (id in all.labs || checkedRuns.all.some(({ lab }) => lab === id))
-        this.#progress.keepDrawnFor(this.#inUse(id), this.student)
+        this.#progress.keepDrawnFor(this.find(id))
   }
 
   get student(): string {

@@ -16,6 +16,7 @@ export interface Submission {
   readonly kind: 'faultline-hand-in'
   readonly student: string
   readonly studentId?: string
+  /** Only the names that differ from `student`. */
   readonly drawnFor?: DrawnFor
   readonly lab: { readonly id: string; readonly hash: string }
   /** Recorded for a teacher's lab, so that a corrected key can be told from a changed task or question. */

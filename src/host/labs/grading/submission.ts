@@ -37,7 +37,7 @@ export function workToSubmit(
   author: Student,
 ): { readonly lab: Lab; readonly author: Student; readonly runsOf: CheckedRunsOf } {
   const lab = registry.find(id)
-  const formerNames = Object.entries(progress.drawnFor(lab, registry.student)).filter(
+  const formerNames = Object.entries(progress.drawnFor(lab)).filter(
     ([, name]) => normalizeName(name) !== normalizeName(author.student),
   )
   const drawnFor = Object.fromEntries(formerNames)

@@ -9,7 +9,7 @@ import {
   type QuestionStep,
   type LabAnswer,
 } from '../../../core/lab/grading/answers.ts'
-import { drawnForStudent, type DrawnFor } from '../../../core/lab/for-student.ts'
+import { namesOfSteps, type DrawnFor } from '../../../core/lab/for-student.ts'
 import type { FreeTextStep, Lab, ObservationStep, ProgrammingStep } from '../../../core/lab/lab.ts'
 import { figureKey, numbersOf } from '../../../core/lab/checks/observation.ts'
 import type { StoredPlay } from '../../../core/lab/board/puzzle.ts'
@@ -130,27 +130,33 @@ export class LabProgressStore {
       for (const [index, isRight] of marks.entries())
         after = withAttemptCounted(after, figureKey(step, index), isRight)
     return this.#set(lab, {
-      ...after,
+      ...withNameOf(after, lab, step.id),
       answers: { ...before.answers, [step.id]: { ...recorded, first } },
       passed: passes ? withStep(before.passed, step.id) : before.passed,
     })
   }
 
-  /** The names from which the lab's work was drawn, if the learner is now called `student`. */
-  drawnFor(lab: Lab, student: string): DrawnFor {
+  /** The names from which the work was drawn. That of a release up to 0.10.0 records none, and has those of `lab`. */
+  drawnFor(lab: Lab): DrawnFor {
     const { answers, runs, attempts, plays, drawnFor } = this.of(lab.id)
-    const begun = { ...answers, ...runs, ...attempts, ...plays }
     // Starting over keeps the attempts at an experiment, but not its runs. An incident's run is listed from its start.
-    const isBegun = (step: string): boolean =>
-      lab.steps.some(({ id, kind }) => id === step && kind === 'experiment')
-        ? step in runs || this.checkedRuns.of({ lab: lab.id, step }).length > 0
-        : step in begun
-    return { ...(student !== '' && drawnForStudent(lab, student, isBegun)), ...drawnFor }
+    const begun = lab.steps.filter(({ id, kind }) =>
+      kind === 'experiment'
+        ? id in runs || this.checkedRuns.of({ lab: lab.id, step: id }).length > 0
+        : id in { ...answers, ...attempts, ...plays },
+    )
+    return {
+      ...namesOfSteps(
+        lab,
+        begun.map(({ id }) => id),
+      ),
+      ...drawnFor,
+    }
   }
 
-  /** Lets the lab's work keep its problems and seeds when the learner gives up the name `student`. */
-  keepDrawnFor(lab: Lab, student: string): void {
-    const [before, drawnFor] = [this.of(lab.id), this.drawnFor(lab, student)]
+  /** Records those names, before the learner takes another. */
+  keepDrawnFor(lab: Lab): void {
+    const [before, drawnFor] = [this.of(lab.id), this.drawnFor(lab)]
     if (Object.keys(drawnFor).length > Object.keys(before.drawnFor ?? {}).length)
       this.#set({ id: lab.id, hash: this.all.revisions[lab.id] ?? lab.hash }, { ...before, drawnFor })
   }
@@ -202,7 +208,7 @@ export class LabProgressStore {
     const checked = [...this.runsOf(lab.id, stepId).slice(-1), { runId, passed }]
     const isCounted = before.passed.includes(stepId) ? passed && !keepsRun : passed || !keepsRun
     const updated = this.#set(lab, {
-      ...after,
+      ...withNameOf(after, lab, stepId),
       runs: isCounted ? { ...before.runs, [stepId]: runId } : before.runs,
       passed: passed ? withStep(before.passed, stepId) : before.passed,
     })
@@ -232,7 +238,7 @@ export class LabProgressStore {
   onPlayed(lab: Lab, stepId: string, play: StoredPlay, passed: boolean): LabProgress {
     const before = this.of(lab.id)
     return this.#set(lab, {
-      ...before,
+      ...withNameOf(before, lab, stepId),
       plays: { ...before.plays, [stepId]: play },
       passed: passed ? withStep(before.passed, stepId) : before.passed.filter((step) => step !== stepId),
     })
@@ -294,6 +300,12 @@ export class LabProgressStore {
     })
     return progress
   }
+}
+
+/** Another computer may know the learner by another name, so work records the one that it was drawn for. */
+function withNameOf(progress: LabProgress, lab: Lab, step: string): LabProgress {
+  const drawnFor = { ...namesOfSteps(lab, [step]), ...progress.drawnFor }
+  return Object.keys(drawnFor).length === 0 ? progress : { ...progress, drawnFor }
 }
 
 function withMarks(progress: LabProgress, step: ObservationStep, marks: readonly boolean[]): LabProgress {

@@ -141,7 +141,8 @@ function withWorkOf(own: LabProgress, other: LabProgress): LabProgress {
     .filter((member) => other[member] !== undefined)
     .map((member) => [member, { ...other[member], ...own[member] }] as const)
   const passed = [...other.passed.filter((step) => !hasOwnWork(step)), ...own.passed]
-  return withAttemptsOf({ ...own, ...Object.fromEntries(combined), passed }, other)
+  const names = other.drawnFor && { drawnFor: { ...other.drawnFor, ...own.drawnFor } }
+  return withAttemptsOf({ ...own, ...Object.fromEntries(combined), ...names, passed }, other)
 }
 
 export function hasWork({ answers, runs, programs, plays = {} }: LabProgress): boolean {

@@ -2,7 +2,7 @@ import { defineStore } from 'pinia'
 import { computed, shallowRef } from 'vue'
 import type { LabAnswer } from '../../../core/lab/grading/answers.ts'
 import { coveredLabs } from '../../../core/lab/course.ts'
-import type { FileContent } from '../../../contract/api.ts'
+import { studentSetting, type FileContent } from '../../../contract/api.ts'
 import type { Lab, LabCheckResult } from '../../../core/lab/lab.ts'
 import type { OfferedMoves } from '../../../core/lab/checks/run-match.ts'
 import { lastReadableStep } from '../../../core/lab/display/spoilers.ts'
@@ -140,7 +140,9 @@ export const useLabs = defineStore('labs', () => {
 
   async function reset(id: string): Promise<void> {
     programTests.discard(id)
-    const hasOtherSteps = opened.value?.earlier !== undefined || progress.value.drawnFor?.runs !== undefined
+    const student = settings.getPreference(studentSetting, '')
+    const hasOtherSteps =
+      opened.value?.earlier !== undefined || (opened.value?.drawnFor?.runs ?? student) !== student
     setProgress(id, await apiClient().request('labs.reset', id))
     if (hasOtherSteps) await reopen()
   }

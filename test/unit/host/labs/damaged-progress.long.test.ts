@@ -3,9 +3,16 @@ import { existsSync, readFileSync, rmSync, symlinkSync, utimesSync, writeFileSyn
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { beforeEach, expect, test, vi } from 'vitest'
+import { studentSetting } from '../../../../src/contract/api.ts'
 import { freeTextLengthMax } from '../../../../src/contract/lab.ts'
 import type { Lab } from '../../../../src/core/lab/lab.ts'
+import { isDrawn } from '../../../../src/core/lab/display/illustration.ts'
+import { progressTotal } from '../../../../src/core/lab/grading/progress-score.ts'
+import { reportedScore, reportedSteps, type LabWork } from '../../../../src/core/report/lab/lab-work.ts'
 import { formatText } from '../../../../src/core/text/format.ts'
+import { withGradedWork } from '../../../../src/host/labs/grading/submission-grading.ts'
+import { submissionOf, workToSubmit } from '../../../../src/host/labs/grading/submission.ts'
+import { LabRegistry } from '../../../../src/host/labs/lab-registry.ts'
 import { readLab } from '../../../../src/host/labs/labs.ts'
 import { LabProgressStore } from '../../../../src/host/labs/progress/lab-progress.ts'
 import { temporaryPathFor } from '../../../../src/platform/node/files.ts'
@@ -211,7 +218,50 @@ test('an answer that could not be read again is refused, and the longest one is 
   expect([start().problems, start().of(first.id)]).toEqual([[], work])
 })
 
-test('after any saves, restarts and one file that is damaged or put back between two starts, the answers are those last given', () => {
+function registryOf(store: LabProgressStore, student: string): LabRegistry {
+  const settings = { language: 'en', theme: 'system', layout: { [studentSetting]: student } } as const
+  const read = (id: string): Lab => labs.find((lab) => lab.id === id)!
+  return new LabRegistry(data, [], () => settings, store, { outlines: labs, read })
+}
+
+/** The points on the student's screen, in their report and for the teacher, and those of the predictions not shown yet. */
+async function displaysOf(store: LabProgressStore, { id }: Lab, student: string) {
+  const registry = registryOf(store, student)
+  const { lab, author } = workToSubmit(registry, store, id, { student, studentId: '' })
+  const submission = await submissionOf(lab, store.of(id), author, {} as never)
+  return withGradedWork('', JSON.stringify(submission), labs, {}, async (graded) => {
+    const work = graded as unknown as LabWork
+    const steps = reportedSteps(work, false)
+    const hidden = steps.filter(({ state, step }) => state === 'withheld' && step.kind === 'prediction')
+    return {
+      screen: progressTotal(registry.find(id), store.of(id)),
+      report: reportedScore(work, steps),
+      grade: work.grade,
+      withheld: hidden.reduce((sum, { graded: { points } }) => sum + points, 0),
+    }
+  })
+}
+
+test('work that was done under another name on another computer keeps its points', async () => {
+  const store = start()
+  const own = registryOf(store, 'Ada L.').find(second.id)
+  const step = own.steps.find(isDrawn)!
+  store.answer(own, step, step.correct, true)
+  const { screen, grade } = await displaysOf(start(), second, 'Ada')
+  expect([screen.points, grade.points, grade.drawnFor]).toEqual([2, 2, { problems: 'Ada L.' }])
+})
+
+test('work of a release that recorded no name keeps its points under a new one', async () => {
+  const store = start()
+  const step = registryOf(store, 'Adda').find(second.id).steps.find(isDrawn)!
+  store.answer(second, step, step.correct, true)
+  expect(store.of(second.id)).not.toHaveProperty('drawnFor')
+  registryOf(store, 'Adda').beforeChange({ layout: { [studentSetting]: 'Ada' } })
+  const { screen, grade } = await displaysOf(store, second, 'Ada')
+  expect([screen.points, grade.points, grade.drawnFor]).toEqual([2, 2, { problems: 'Adda' }])
+})
+
+test('after any saves, restarts, new names and one file that is damaged or put back between two starts, the answers are those last given, and everybody sees the same points', async () => {
   const lab = fc.constantFrom(...labs)
   const harm = fc.record({
     name: fc.constantFrom(file, copy),
@@ -240,19 +290,37 @@ test('after any saves, restarts and one file that is damaged or put back between
       }),
     },
     { weight: 2, arbitrary: fc.record({ kind: fc.constant('restart') }) },
+    {
+      weight: 2,
+      arbitrary: fc.record({
+        kind: fc.constant('rename'),
+        student: fc.constantFrom('Ada', 'Adda', 'Ada L.'),
+      }),
+    },
   )
-  const property = fc.property(fc.array(action, { minLength: 8, maxLength: 14 }), (actions) => {
+  const property = fc.asyncProperty(fc.array(action, { minLength: 8, maxLength: 14 }), async (actions) => {
     data = scratchFolder()
     const expected = new Map<string, Record<string, string>>(labs.map(({ id }) => [id, {}]))
     const versions = new Map<string, Buffer[]>([file, copy].map((name) => [name, []]))
     let [store, isDamaged] = [start(), false]
+    let student = 'Ada'
+    const firstPoints = new Map<string, number>()
     for (const next of [...actions, { kind: 'restart' } as const]) {
       if (next.kind === 'answer') {
-        const choice = choicesOf(next.lab)[next.step]
-        const step = choice ?? freeTextOf(next.lab)
-        const answer = choice?.options[next.text % choice.options.length]!.id ?? `Text ${next.text}`
-        store.answer(next.lab, step, answer, choice === undefined || answer === choice.correct)
+        const own = registryOf(store, student).find(next.lab.id)
+        const choice = choicesOf(own)[next.step]
+        const step = choice ?? freeTextOf(own)
+        const options = choice && [choice.correct, ...choice.options.map(({ id }) => id)]
+        const answer = options?.[next.text % options.length] ?? `Text ${next.text}`
+        // As in the app, a question that is answered correctly is closed.
+        if (choice?.kind === 'question' && store.of(own.id).passed.includes(choice.id)) continue
+        if (isDrawn(step) && !firstPoints.has(own.id))
+          firstPoints.set(own.id, answer === step.correct ? 2 : 0)
+        store.answer(own, step, answer, choice?.kind !== 'question' || answer === choice.correct)
         expected.get(next.lab.id)![step.id] = answer
+      } else if (next.kind === 'rename') {
+        registryOf(store, student).beforeChange({ layout: { [studentSetting]: next.student } })
+        student = next.student
       } else if (next.kind === 'start over') {
         store.reset(next.lab)
         expected.set(next.lab.id, {})
@@ -273,8 +341,16 @@ test('after any saves, restarts and one file that is damaged or put back between
       if (!isDamaged)
         for (const [name, earlier] of versions)
           if (existsSync(join(data, name))) earlier.push(readFileSync(join(data, name)))
-      for (const one of labs) expect(answersIn(store, one), one.id).toEqual(expected.get(one.id))
+      for (const one of labs) {
+        expect(answersIn(store, one), one.id).toEqual(expected.get(one.id))
+        if ('lab' in next && next.lab !== one) continue
+        const { screen, report, grade, withheld } = await displaysOf(store, one, student)
+        expect(screen).toEqual(report)
+        expect(screen).toMatchObject({ points: grade.points - withheld, pointsPending: grade.pointsPending })
+        const drawn = grade.steps.find(({ step }) => step === one.steps.find(isDrawn)!.id)!
+        if (drawn.answer !== null) expect(drawn.points === 2).toBe(firstPoints.get(one.id) === 2)
+      }
     }
   })
-  fc.assert(property, { seed: 1, numRuns: breadth(40, 1_000) })
+  await fc.assert(property, { seed: 1, numRuns: breadth(40, 1_000) })
 })

@@ -30,7 +30,7 @@ export function stepState(
 export function stepPointsText(lab: Lab, step: LabStep, progress: LabProgress): string {
   if (!isScored(step) || pointsOf(step) === 0) return ''
   const [score, max] = [progressScore(lab, step, progress), pointsOf(step)]
-  if (isWithheld(lab, step, progress)) return t('grading.stepPoints', { points: t('grading.withheld'), max })
+  if (isWithheld(lab, step, progress)) return t('grading.withheld')
   if (score !== null && score.pointsPending > 0)
     return t('grading.stepPoints', { points: t('grading.pending'), max })
   return t('board.points', { points: score?.points ?? '–', max })
