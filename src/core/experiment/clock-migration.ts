@@ -15,8 +15,8 @@ export function migrateClockFaults(experiment: Experiment): Experiment {
 }
 
 /** Returns a warning if a clock fault in the experiment could have either meaning, and otherwise null. */
-export function clockFaultWarning({ faults }: Experiment): CatalogueText | null {
-  const index = faults.findIndex(isAmbiguous)
+export function clockFaultWarning({ format, faults }: Experiment): CatalogueText | null {
+  const index = format === 1 ? faults.findIndex(isAmbiguous) : -1
   if (index === -1) return null
   return problemAt(`faults[${index}].offsetMs`, textFor('version.clockJumpChanged'))
 }
