@@ -25,7 +25,7 @@ test('a link to an invalid draft is refused in the same words as a run of it', a
   useNavigation().go({ view: 'workbench' })
   useDraft().set({ faults: [{ kind: 'crash', target: 'n1', atMs: 2_000, untilMs: 1_000 }] })
   await inSetup(useLinks).copy()
-  expect(useNotices().notices[0]!.text).toMatch(/^Correct the invalid values first: faults\[0\]/)
+  expect(useNotices().notices[0]!.text).toMatch(/^Correct the invalid values first: Crash/)
 })
 
 test('a link to a draft without a name carries the name that its run would get', async () => {

@@ -12,6 +12,8 @@ import AllSettings from '../../src/renderer/panels/experiment-tab/settings/AllSe
 import { usePreviewOnDemand } from '../../src/renderer/screens/workbench/use-preview-on-demand.ts'
 import { useFaults } from '../../src/renderer/stores/actions/use-faults.ts'
 import { useRunControl } from '../../src/renderer/stores/actions/use-run-control.ts'
+import { useEditor } from '../../src/renderer/stores/run/editor.ts'
+import { localize } from '../../src/renderer/kit/text/text.ts'
 import { useSaveExperiment } from '../../src/renderer/stores/actions/use-save-experiment.ts'
 import { useWhatIf } from '../../src/renderer/stores/actions/use-what-if.ts'
 import { useDraft } from '../../src/renderer/stores/experiment/draft.ts'
@@ -187,7 +189,20 @@ test('Run live with an invalid fault opens Experiment, and does not ask the host
   useStageView().show('summary')
   await control.runLive()
   expect([useStageView().view, sent('session.start')]).toEqual(['experiment', []])
-  expect(useNotices().notices[0]!.text).toMatch(/^Correct the invalid values first: faults\[0\]/)
+  expect(useNotices().notices[0]!.text).toMatch(/^Correct the invalid values first: Crash/)
+})
+
+test('An experiment with an invalid fault is not saved, since its file would not open', () => {
+  openWorkbench()
+  useDraft().set({ faults: [{ kind: 'crash', target: 'n1', atMs: 12_000, untilMs: 5_000 }] })
+  useStageView().show('experiment')
+  const download = vi.spyOn(URL, 'createObjectURL')
+  inSetup(useSaveExperiment)()
+  expect(useNotices().notices[0]!.text).toMatch(/^Correct the invalid values first: Crash/)
+  expect(download).not.toHaveBeenCalled()
+  expect(useEditor().problems.map(({ message }) => localize(message))).toEqual([
+    'the end (5 s) must be after the start (12 s)',
+  ])
 })
 
 test('A fault by key while the nodes are starting gets the reason, not an error', async () => {

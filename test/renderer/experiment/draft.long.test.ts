@@ -174,7 +174,7 @@ describe('The draft', () => {
     await start({ draft: stored })
     expect(field('Seed').get('input[aria-invalid=true]').element).toMatchObject({ value: 'many' })
     await control.run()
-    expect(notices()).toEqual(['Correct the invalid values first: seed'])
+    expect(notices()).toEqual(['Correct the invalid values first: Seed'])
     await enter('Seed', '3')
     await control.run()
     expect(sent('session.start')).toMatchObject([{ seed: 3 }])

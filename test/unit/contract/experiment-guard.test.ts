@@ -118,7 +118,7 @@ describe('a validation error names the path, the value and the expectation for',
     [
       'a fault that ends before it begins',
       { ...minimal, faults: [{ kind: 'pause', target: 'all', atMs: 100, untilMs: 50 }] },
-      'faults[0].untilMs: 50 is not after atMs 100',
+      'faults[0].untilMs: the end (0.05 s) must be after the start (0.1 s)',
     ],
     [
       'a node in two groups of a partition',

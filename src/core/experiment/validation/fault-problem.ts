@@ -35,7 +35,10 @@ export function faultProblem(
   if (fault.untilMs !== null && fault.untilMs <= fault.atMs)
     return problemAt(
       'untilMs',
-      textFor('experiment.endNotAfterStart', { untilMs: fault.untilMs, atMs: fault.atMs }),
+      textFor('experiment.endNotAfterStart', {
+        endSeconds: fault.untilMs / 1000,
+        startSeconds: fault.atMs / 1000,
+      }),
     )
   // A user can restart or replace a node that would have stayed down, and the recorded crash then has an end.
   const canLast =

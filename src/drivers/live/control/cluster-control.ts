@@ -322,7 +322,10 @@ export class ClusterControl implements Calls {
       const [atMs, { untilMs }] = [Math.floor(this.#clock.nowUs()) / 1000, fault]
       if (untilMs !== null && untilMs <= atMs)
         throw new UserError(
-          problemAt('fault.untilMs', textFor('experiment.endNotAfterStart', { untilMs, atMs })),
+          problemAt(
+            'fault.untilMs',
+            textFor('experiment.endNotAfterStart', { endSeconds: untilMs / 1000, startSeconds: atMs / 1000 }),
+          ),
         )
       return this.#faults.inject(fault, 'user', (injected) => this.#meanings.originOf(fault, injected))
     }

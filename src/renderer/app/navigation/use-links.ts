@@ -1,9 +1,9 @@
 import { computed, type ComputedRef } from 'vue'
 import { appLinkPrefix } from '../../../contract/link-prefix.ts'
 import { isRepeatable } from '../../../core/branch/branch.ts'
-import { commaList } from '../../../core/narrative/name-list.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { t } from '../../kit/text/text.ts'
+import { correctionRequest } from '../../stores/experiment/draft-problems.ts'
 import { useRunExport } from '../../stores/library/use-run-export.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
@@ -77,7 +77,7 @@ function useCopyLink(currentLink: ComputedRef<Partial<Link>>): () => Promise<voi
     if (page?.view === 'lab') return { link: { page }, notice: t('link.copiedLab') }
     const isOfDraft = !workbench.hasRun || (tab === 'experiment' && !beside)
     const invalid = isOfDraft ? editor.invalidFields : []
-    if (invalid.length > 0) throw new Error(t('editor.correctFirst', { fields: commaList(invalid) }))
+    if (invalid.length > 0) throw new Error(correctionRequest(editor.experiment, invalid))
     const shown = isOfDraft ? draft.experiment : workbench.wholeExperiment
     const x = await apiClient().request('experiments.link', named(shown))
     const hasCode = shown.code !== undefined

@@ -6,7 +6,6 @@ import { withoutLivenessMonitor } from '../../../core/experiment/all-faults.ts'
 import { driverCapabilities, type Experiment } from '../../../core/experiment/experiment.ts'
 import { experimentProblem } from '../../../core/experiment/validation/experiment-problem.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
-import { commaList } from '../../../core/narrative/name-list.ts'
 import { pathAndProblem } from '../../../core/text/catalogue-text.ts'
 import { useDraft } from '../experiment/draft.ts'
 import { simulated, useEditor } from '../run/editor.ts'
@@ -19,6 +18,7 @@ import { useMaelstromDraft } from './use-maelstrom-draft.ts'
 import { useShowDraft } from './use-show-draft.ts'
 import { systemProtocol } from '../../../core/protocol/_external/system-manifest.ts'
 import { localize, t } from '../../kit/text/text.ts'
+import { correctionRequest } from '../experiment/draft-problems.ts'
 import { useReplay } from '../run/replay.ts'
 import { named, precomputedSecondsMax } from '../run/simulation.ts'
 import { useStageView } from '../run/stage-views.ts'
@@ -204,7 +204,7 @@ function useStart(): (
     const invalid = isCurrent ? editor.invalidFields : []
     if (invalid.length > 0) {
       if (!draft.isLab) stage.show('experiment')
-      return notices.showError(t('editor.correctFirst', { fields: commaList(invalid) }))
+      return notices.showError(correctionRequest(editor.experiment, invalid))
     }
     const requested = withDriver(experiment ?? editor.experiment)
     const program = requested.protocol === 'maelstrom' ? maelstrom.program : undefined

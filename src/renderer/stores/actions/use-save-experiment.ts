@@ -1,7 +1,7 @@
 import { exportFile } from '../../../contract/export-formats.ts'
-import { commaList } from '../../../core/narrative/name-list.ts'
 import { fileName } from '../../kit/files/file-name.ts'
 import { t } from '../../kit/text/text.ts'
+import { correctionRequest } from '../experiment/draft-problems.ts'
 import { useDraft } from '../experiment/draft.ts'
 import { useEditor } from '../run/editor.ts'
 import { useStageView } from '../run/stage-views.ts'
@@ -18,9 +18,13 @@ export function useSaveExperiment(): () => void {
   const notices = useNotices()
   const stage = useStageView()
   return () => {
-    const rejected = Object.keys(editor.rejected)
-    if (rejected.length > 0)
-      return notices.showError(t('editor.correctFirst', { fields: commaList(rejected) }))
+    const isOfDraft = stage.view === 'experiment' || !workbench.hasRun
+    // The file would not open again.
+    const invalid = [
+      ...Object.keys(editor.rejected),
+      ...(isOfDraft ? editor.problems.map(({ path }) => path) : []),
+    ]
+    if (invalid.length > 0) return notices.showError(correctionRequest(editor.experiment, invalid))
     const shown = stage.view === 'experiment' ? editor.experiment : workbench.wholeExperiment
     // An experiment file needs a name.
     const experiment = { ...shown, name: shown.name || t('bench.unnamed') }

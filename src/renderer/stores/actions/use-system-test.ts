@@ -1,7 +1,7 @@
-import { commaList } from '../../../core/narrative/name-list.ts'
 import { textFor } from '../../../core/text/catalogue-text.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { localize, t } from '../../kit/text/text.ts'
+import { correctionRequest } from '../experiment/draft-problems.ts'
 import { useEditor } from '../run/editor.ts'
 import { named } from '../run/simulation.ts'
 import { useStageView } from '../run/stage-views.ts'
@@ -20,7 +20,7 @@ export function useSystemTest(): () => Promise<void> {
   return async () => {
     const experiment = named(editor.experiment)
     const invalid = Object.keys(editor.rejected)
-    if (invalid.length > 0) return notices.showError(t('editor.correctFirst', { fields: commaList(invalid) }))
+    if (invalid.length > 0) return notices.showError(correctionRequest(editor.experiment, invalid))
     editor.closeRun()
     stage.show('cluster')
     await notices.attempt(async () => {

@@ -9,6 +9,10 @@ import {
   moveProblem,
   nodesProblem,
 } from '../../../core/experiment/validation/experiment-problem.ts'
+import { scheduledFaultLabel } from '../../../core/comparison/fault-label.ts'
+import { settingTitle } from '../../../core/comparison/setting-label.ts'
+import { commaList } from '../../../core/narrative/name-list.ts'
+import { currentLanguage, t } from '../../kit/text/text.ts'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import { pathAndProblem, type CatalogueText } from '../../../core/text/catalogue-text.ts'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
@@ -45,6 +49,27 @@ export function draftProblems(experiment: Experiment, info: ProtocolInfo): reado
     ...withPath(protectionProblem(experiment)),
   ]
   return problems.length > 0 ? problems : withPath(experimentProblem(experiment, info))
+}
+
+export function fieldOnPage(path: string): HTMLElement | undefined {
+  return [...document.querySelectorAll<HTMLElement>('[data-field]')].find(
+    ({ dataset }) => dataset['field'] === path,
+  )
+}
+
+/** The form's name for the fault or setting at a path. */
+export function placeTitle(experiment: Experiment, path: string, field: HTMLElement | undefined): string {
+  const fault = experiment.faults[Number(/^faults\[(\d+)\]/.exec(path)?.[1])]
+  if (fault !== undefined) return scheduledFaultLabel(fault, experiment, currentLanguage.value)
+  if (path.startsWith('storm')) return t('schedule.random')
+  if (path.startsWith('deeds')) return t('schedule.interventions')
+  return field?.querySelector('label')?.textContent ?? settingTitle(experiment, path, currentLanguage.value)
+}
+
+/** Asks the user to correct the values at these paths. */
+export function correctionRequest(experiment: Experiment, paths: readonly string[]): string {
+  const titles = new Set(paths.map((path) => placeTitle(experiment, path, fieldOnPage(path))))
+  return t('editor.correctFirst', { fields: commaList([...titles]) })
 }
 
 function withPath(problem: CatalogueText | null, prefix = ''): DraftProblem[] {

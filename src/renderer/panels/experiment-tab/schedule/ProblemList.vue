@@ -2,11 +2,11 @@
 /** Everything that prevents a run, including fields that are folded away or no longer shown. */
 import { useMounted } from '@vueuse/core'
 import { computed } from 'vue'
-import { settingTitle } from '../../../../core/comparison/setting-label.ts'
-import { currentLanguage, localize, t } from '../../../kit/text/text.ts'
+import { localize, t } from '../../../kit/text/text.ts'
+import { fieldOnPage, placeTitle } from '../../../stores/experiment/draft-problems.ts'
 import { useDraft } from '../../../stores/experiment/draft.ts'
 import { useEditor } from '../../../stores/run/editor.ts'
-import { barOf, faultIndexOf, faultLabel } from './schedule-bars.ts'
+import { barOf } from './schedule-bars.ts'
 
 const emit = defineEmits<{ open: [barId: string] }>()
 const draft = useDraft()
@@ -23,25 +23,13 @@ const problems = computed(() => [
   ...editor.problems.map(({ path, message }) => ({ path, text: localize(message), isRejected: false })),
 ])
 
-function fieldAt(path: string): HTMLElement | undefined {
-  const fields = isMounted.value ? [...document.querySelectorAll<HTMLElement>('[data-field]')] : []
-  return fields.find(({ dataset }) => dataset['field'] === path)
-}
-
 function placeOf(path: string): string {
-  const fault = editor.experiment.faults[faultIndexOf(barOf(path)) ?? -1]
-  if (fault !== undefined) return faultLabel(fault, editor.experiment)
-  const bar = barOf(path)
-  if (bar !== null) return t(bar === 'storm' ? 'schedule.random' : 'schedule.interventions')
-  return (
-    fieldAt(path)?.querySelector('label')?.textContent ??
-    settingTitle(editor.experiment, path, currentLanguage.value)
-  )
+  return placeTitle(editor.experiment, path, isMounted.value ? fieldOnPage(path) : undefined)
 }
 
 /** Focuses the field, and opens the folds that hide it. */
 function show(path: string): void {
-  const field = fieldAt(path)
+  const field = fieldOnPage(path)
   const bar = barOf(path)
   if (field === undefined && bar !== null) return emit('open', bar)
   for (let fold = field?.closest('details'); fold; fold = fold.parentElement?.closest('details'))
