@@ -1,3 +1,4 @@
+import type { CatalogueText } from '../core/text/catalogue-text.ts'
 import type { CampaignState } from './campaign.ts'
 import type { CodeProgress, WatchedCode } from './code.ts'
 import type { HistoryProgress } from './history.ts'
@@ -9,9 +10,9 @@ import type { WindowEvent } from './window-channels.ts'
 
 /**
  * The reason why the web edition may be unable to save data: the browser provides no storage, it is full, or it was
- * cleared; another tab uses the same storage; or the page's server forbids the database.
+ * cleared; or the page's server forbids the database.
  */
-export type StorageProblem = 'none' | 'full' | 'failed' | 'cleared' | 'shared' | 'forbidden'
+export type StorageProblem = 'none' | 'full' | 'failed' | 'cleared' | 'forbidden'
 
 /** Declares a stream. The returned value is unused and only carries the type of the stream's frames. */
 const streamOf = <Frame>(): Frame[] => []
@@ -26,6 +27,10 @@ const streamTable = {
   code: streamOf<CodeProgress>(),
   codeFile: streamOf<WatchedCode>(),
   storage: streamOf<StorageProblem>(),
+  /** What became of a file that another program has changed in the data folder. */
+  fileProblem: streamOf<CatalogueText>(),
+  /** The page's own client sends it. */
+  connection: streamOf<'lost' | 'restored'>(),
   window: streamOf<WindowEvent>(),
 }
 

@@ -25,12 +25,20 @@ export class DraftStore<T extends object> {
   }
 
   get(): { readonly draft: T | null; readonly problem: CatalogueText | null } {
+    this.file.refresh()
     const { content, problem } = this.file
     return { draft: content, problem: content === null ? problem : null }
   }
 
-  set(draft: T): void {
-    this.file.write(this.#format.validate(draft))
+  /** A draft that has arrived since the last `get` or `set` is set aside. The result then says so. */
+  set(draft: T): CatalogueText | null {
+    const valid = this.#format.validate(draft)
+    const { file } = this
+    const hasArrived = file.refresh()
+    const keptPath = hasArrived && file.problem === null ? file.setAside() : null
+    file.write(valid)
+    if (keptPath !== null) return textFor('file.changedElsewhere', { path: this.#path, keptPath })
+    return hasArrived ? file.problem : null
   }
 }
 

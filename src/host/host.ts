@@ -88,7 +88,7 @@ export async function createHost(options: HostOptions): Promise<Host> {
     const uploads = new Uploads(joinPath(folder.path, 'arriving-runs'))
     const campaigns = new CampaignService(joinPath(folder.path, 'last.campaign'), notify('campaign'))
     const theory = new TheoryService(notify('theory'))
-    const files = openUserFiles(folder, options.language ?? 'en')
+    const files = openUserFiles(folder, options.language ?? 'en', notify('fileProblem'))
     const code = new CodeService(folder.runs, notify('code'))
     const watcher = new CodeWatcher(notify('codeFile'))
     const board = new CodeBoardService()

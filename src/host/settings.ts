@@ -31,6 +31,7 @@ export class SettingsStore {
 
   /** Members of the layout are merged, everything else is replaced. */
   set(change: Partial<Settings>): Settings {
+    this.file.refresh()
     const layout = { ...this.get().layout, ...change.layout }
     const changed = { ...this.get(), ...change, layout }
     this.file.write(changed)

@@ -7,6 +7,7 @@ import type { Draft } from '../contract/draft.ts'
 import { codePlaysGuard } from '../contract/guard/code-board-guard.ts'
 import { codeDraftGuard } from '../contract/guard/code-guard.ts'
 import { validateWith } from '../contract/guard/validate.ts'
+import type { CatalogueText } from '../core/text/catalogue-text.ts'
 import { storedFormats } from './stored-formats.ts'
 import type { CodePlays } from './code/board-service.ts'
 import { fullDiskProblem, openFolderProblem, type DataFolder } from './data-folder.ts'
@@ -20,6 +21,8 @@ import type { RestorableFile } from './versioned-file.ts'
 
 export interface UserFiles extends Record<UserFileName, { readonly file: RestorableFile }> {
   readonly folder: string
+  /** Tells the user of a problem that arises after the start. */
+  readonly report: (problem: CatalogueText) => void
   readonly settings: SettingsStore
   readonly progress: LabProgressStore
   readonly teacherPoints: TeacherPointsStore
@@ -29,13 +32,18 @@ export interface UserFiles extends Record<UserFileName, { readonly file: Restora
 }
 
 /** `language` is the operating system's, for the first start. */
-export function openUserFiles(folder: DataFolder, language: Settings['language']): UserFiles {
+export function openUserFiles(
+  folder: DataFolder,
+  language: Settings['language'],
+  report: UserFiles['report'] = () => undefined,
+): UserFiles {
   const validCode = (value: unknown): CodeDraft => validateWith(codeDraftGuard, value)
   const validPlays = (value: unknown): CodePlays => validateWith(codePlaysGuard, value) as CodePlays
   return {
     folder: folder.path,
+    report,
     settings: new SettingsStore(folder.settings, language),
-    progress: new LabProgressStore(folder.labs),
+    progress: new LabProgressStore(folder.labs, report),
     teacherPoints: new TeacherPointsStore(joinPath(folder.path, teacherPointsFileName)),
     draft: new DraftStore(folder.draft, validDraft),
     code: new DraftStore(joinPath(folder.path, 'code.json'), validCode, storedFormats.code),

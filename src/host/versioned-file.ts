@@ -36,30 +36,47 @@ export type RestorableFile = Pick<VersionedFile<object>, 'problem' | 'restorable
  * `<name>.broken`, with a warning. None of these copies is ever overwritten.
  */
 export class VersionedFile<T extends object> {
-  /** The reason why the file was invalid or too new to be used at opening; null if it was usable or absent. */
-  readonly problem: CatalogueText | null = null
   readonly #path: string
   readonly #stored: StoredFormat<T>
   #formatOnDisk: number
+  /** The text that was last read or written. */
+  #text: string | null = null
   #content: T | null = null
+  #problem: CatalogueText | null = null
 
   constructor(path: string, stored: StoredFormat<T>) {
     this.#path = path
     this.#stored = stored
     this.#formatOnDisk = stored.number
-    if (!pathExists(path)) return
-    const text = withDiskErrors(path, () => readText(path))
+    this.refresh()
+  }
+
+  /**
+   * Reads the file again, since a sync tool may replace it at any time. Call it before a change. Returns whether the file
+   * had changed. The content outlasts a file that is now missing or invalid.
+   */
+  refresh(): boolean {
+    const path = this.#path
+    const text = pathExists(path) ? withDiskErrors(path, () => readText(path)) : null
+    if (text === null || text === this.#text) return false
     try {
-      const { format, content } = parse(text, stored)
+      const { format, content } = parse(text, this.#stored)
       this.#formatOnDisk = format
       this.#content = content
-      if (content === null) this.problem = this.#tooNew().sentence
+      this.#text = text
+      this.#problem = content === null ? this.#tooNew().sentence : null
     } catch (error) {
       const backupPath = unusedPath(`${path}.broken`)
       withDiskErrors(path, () => move(path, backupPath))
-      this.problem = textFor('file.unreadableBackedUp', { path, backupPath, reason: reasonOf(error) })
+      this.#problem = textFor('file.unreadableBackedUp', { path, backupPath, reason: reasonOf(error) })
     }
-    if (this.problem !== null) console.warn(`faultline: ${formatText(this.problem, 'en')}`)
+    if (this.#problem !== null) console.warn(`faultline: ${formatText(this.#problem, 'en')}`)
+    return true
+  }
+
+  /** The reason why the file was invalid or too new when it was last read; null if it was usable or absent. */
+  get problem(): CatalogueText | null {
+    return this.#problem
   }
 
   /** Null while the file is absent, and if it is of a newer format. */
@@ -85,19 +102,23 @@ export class VersionedFile<T extends object> {
     writeAtomically(path, text)
     this.#formatOnDisk = format
     this.#content = content
+    this.#text = text
   }
 
-  /** Keeps content that is about to be replaced as `<name>.replaced`. */
-  keepAsReplaced(content: T): void {
-    writeAtomically(unusedPath(`${this.#path}.replaced`), this.#textOf(content))
+  /** Keeps content that is about to be replaced as `<name>.replaced`. Returns that path. */
+  keepAsReplaced(content: T): string {
+    const target = unusedPath(`${this.#path}.replaced`)
+    writeAtomically(target, this.#textOf(content))
+    return target
   }
 
   /** Moves the file to `<name>.replaced`, which needs no room on the disk. Returns that path. */
   setAside(): string {
     const target = unusedPath(`${this.#path}.replaced`)
     checkWritable(this.#path)
-    withDiskErrors(this.#path, () => move(this.#path, target))
-    this.#content = null
+    if (pathExists(this.#path)) withDiskErrors(this.#path, () => move(this.#path, target))
+    else this.keepAsReplaced(this.#content!)
+    this.#content = this.#text = null
     return target
   }
 
@@ -108,6 +129,7 @@ export class VersionedFile<T extends object> {
 
   /** Restores that file. It is kept as `<name>.restored`, and the content before as `<name>.replaced`. */
   restore(): void {
+    this.refresh()
     const found = this.#restorable()
     if (found === null) throw new UserError(problemAt(this.#path, textFor('file.nothingToRestore')))
     const [path, current] = [this.#path, this.#content]

@@ -10,14 +10,10 @@ const name = 'faultline'
 /** An empty WebAssembly module. Workers can compile it unless the server's content security policy forbids that. */
 const emptyModule = new Uint8Array([0x00, 0x61, 0x73, 0x6d, 0x01, 0x00, 0x00, 0x00])
 
-/** The longest time that a reloading page takes to unload. */
-const unloadMsMax = 2_000
-
 /** Restores the files of a folder, and persists all later changes to it. */
 export async function openStorage(folder: string, notify: (problem: StorageProblem) => void): Promise<void> {
   const tabs = new BroadcastChannel(name)
   tabs.addEventListener('message', ({ data }: MessageEvent<FileChange>) => put(data, tabs))
-  watchOtherTabs(() => notify('shared'))
   WebAssembly.compile(emptyModule).catch(() => notify('forbidden'))
   let database: IDBDatabase
   try {
@@ -49,17 +45,6 @@ export async function openStorage(folder: string, notify: (problem: StorageProbl
       },
     )
   })
-}
-
-/** The first tab holds a lock for its lifetime, and the others wait for it. Web Locks need HTTPS. */
-function watchOtherTabs(notify: () => void): void {
-  const timer = setTimeout(notify, unloadMsMax)
-  const holdLock = (): Promise<never> => {
-    clearTimeout(timer)
-    return new Promise(() => undefined)
-  }
-  if (navigator.locks === undefined) clearTimeout(timer)
-  else void navigator.locks.request(name, holdLock)
 }
 
 function openStore(): Promise<IDBDatabase> {

@@ -290,7 +290,7 @@ test('A sandbox that was undone is one row, with its name and its question', asy
   } as const
   const ids = [await host.request('runs.simulate', cluster, null)]
   const about = { author: 'Ada', question: 'Who leads?', prediction: 'n1', conclusion: 'n2' }
-  await host.request('runs.setNotes', ids[0]!, '', about)
+  await host.request('reports.setText', { run: ids[0]! }, { about, notes: '' })
   for (const atUs of [900_000, 800_000, 700_000])
     ids.unshift((await host.request('runs.branch', ids[0]!, atUs, {}, {})).session!.runId)
   await host.request('session.finish')

@@ -238,19 +238,14 @@ for (const problem of ['full', 'cleared'] as const) {
   )
 }
 
-test(
-  'A second tab warns about the first, and the library lists the runs of both',
-  { tag: '@soak' },
-  async ({ app }) => {
-    const bench = new Workbench(app)
-    await bench.recordShortRun('from the first')
-    const other = await app.context().newPage()
-    await other.goto(new URL('/', app.url()).href)
-    await expect(other.getByRole('list', { name: t('app.notices') })).toContainText(t('storage.shared'))
-    const second = new Workbench(other)
-    await second.recordShortRun('from the second')
-    await bench.open('app.runs')
-    await expect(app.locator('tr[data-run]')).toHaveCount(2)
-    await other.close()
-  },
-)
+test('The library lists the runs of two tabs', { tag: '@soak' }, async ({ app }) => {
+  const bench = new Workbench(app)
+  await bench.recordShortRun('from the first')
+  const other = await app.context().newPage()
+  await other.goto(new URL('/', app.url()).href)
+  const second = new Workbench(other)
+  await second.recordShortRun('from the second')
+  await bench.open('app.runs')
+  await expect(app.locator('tr[data-run]')).toHaveCount(2)
+  await other.close()
+})

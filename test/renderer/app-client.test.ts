@@ -95,6 +95,24 @@ describe('The HTTP client', () => {
     expect(FakeSocket.all).toHaveLength(2)
   })
 
+  test('says that the host is lost once it fails to reconnect, until it is back', async () => {
+    vi.stubGlobal('fetch', () => Promise.reject(new TypeError('Failed to fetch')))
+    const client = httpClient('')
+    const states: unknown[] = []
+    client.listen('connection', (state) => states.push(state))
+    const play = (...events: string[]): unknown[] => {
+      for (const event of events) {
+        FakeSocket.all.at(-1)!.dispatchEvent(new Event(event))
+        vi.advanceTimersByTime(4_000)
+      }
+      return states.splice(0)
+    }
+    expect(play('open', 'close', 'open')).toEqual([])
+    expect(play('close', 'close')).toEqual(['lost'])
+    await expect(client.request('about.get')).rejects.toThrow('Faultline is not responding.')
+    expect(play('open')).toEqual(['restored'])
+  })
+
   test('fetches the current session after reconnecting', async () => {
     const missed = frame()
     const fetchMock = vi.fn((..._: unknown[]) =>

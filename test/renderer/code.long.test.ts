@@ -43,7 +43,7 @@ async function mountPanel(handlers: Parameters<typeof fakeApp>[0] = {}, draft = 
     fakeApp({
       'settings.set': async (change) => ({ language: 'en', theme: 'dark', layout: {}, ...change }),
       'code.getDraft': async () => ({ draft, problem: null }),
-      'code.setDraft': async () => undefined,
+      'code.setDraft': async (written) => written,
       'code.stop': async () => undefined,
       'code.read': async ({ source }) => ({ kind: 'code', code: codeOf(source) }),
       ...handlers,
@@ -159,7 +159,7 @@ test('a link with code shows it without executing it, and editing a copy preserv
   expect(view.get('[aria-label="Source code of this experiment"]').text()).toBe('theirs')
   expect(useNotices().notices.at(-1)?.actions[0]?.label).toBe('Run it')
   await click('Edit a copy of the code')
-  expect(requestsTo('code.setDraft')).toEqual([
+  expect(requestsTo('code.setDraft').map((parameters) => parameters.slice(0, 1))).toEqual([
     [{ ...stored, source: 'theirs', earlier: [{ file: 'mine.ts', source: stored.source }] }],
   ])
   const executing = ['code.read', 'code.test', 'session.start', 'runs.simulate']
@@ -249,7 +249,7 @@ test('beside code that was never saved, the editor names the system that Run sta
 })
 
 test('code that the user has run needs no consent after another file has replaced it in the editor', () => {
-  installApp(fakeApp({ 'code.setDraft': () => Promise.resolve() }))
+  installApp(fakeApp({ 'code.setDraft': (written) => Promise.resolve(written) }))
   const userCode = useUserCode()
   const runs = (source: string): void => useDraft().set({ code: codeOf(source) })
   userCode.set({ ...stored, source: 'mine', loaded: 'mine' })

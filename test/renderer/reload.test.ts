@@ -62,7 +62,7 @@ test('an edit that waits for an earlier save is sent before the page unloads', a
   window.dispatchEvent(new Event('beforeunload'))
   const lastOf = (name: string) => app.calls.findLast(({ channel }) => channel === name)?.parameters
   expect(lastOf('draft.set')).toMatchObject([{ experiment: { name: 'waiting' } }])
-  expect(lastOf('code.setDraft')).toMatchObject([{ source: 'waiting' }])
+  expect(lastOf('code.setDraft')?.[0]).toMatchObject({ source: 'waiting' })
 })
 
 test('an edit does not replace a stored draft that could not be read', async () => {

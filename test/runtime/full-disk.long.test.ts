@@ -63,6 +63,23 @@ test('the app starts on a full disk, and the user reads, exports, deletes and th
   expect([await ask('runs.unreadable'), await ask('files.fullDisk')]).toEqual([[], null])
 })
 
+test('a comparison is still exported after its conclusion has found no room', async (context) => {
+  const disk = smallDisk(context)
+  unpack(join(releasedFixtures, 'ad745586', 'data'), disk.data)
+  const { ask } = await startServer(disk.data)
+  const subject = { campaign: (await ask<{ id: string }>('campaigns.get')).id }
+  await ask('settings.set', { language: 'en' })
+  await ask('runs.unreadable')
+  disk.fill()
+  disk.free(16_384)
+  const about = { author: '', question: '', prediction: '', conclusion: '结'.repeat(10_000) }
+  await expect(ask('reports.setText', subject, { about, notes: '' })).rejects.toThrow('the disk is full')
+  expect(await ask('campaigns.export', 'file')).toHaveProperty('content')
+  expect(await ask('reports.draft', subject, 'en')).toHaveProperty('html')
+  disk.empty()
+  expect(await ask('reports.setText', subject, { about, notes: '' })).toEqual({ about, notes: '' })
+})
+
 test('a live run that fails for lack of room is kept when it is closed, and recovered without a restart', async (context) => {
   const disk = smallDisk(context)
   const { ask } = await startServer(disk.data)

@@ -99,6 +99,10 @@ export const id = v.pipe(
   ),
 )
 
+export function isId(value: string): boolean {
+  return v.is(id, value)
+}
+
 /** One of these strings. */
 export function choice<const O extends readonly string[]>(options: O) {
   return v.picklist(options, unknownChoice(options))

@@ -2,12 +2,15 @@
 import * as v from 'valibot'
 import { languages } from '../../core/text/language.ts'
 import type { FileContent } from '../api.ts'
+import { parameter } from '../channel-row.ts'
+import type { SeenTexts } from '../merged-texts.ts'
 import { eventKinds } from './event-guard.ts'
 import {
   choice,
   flag,
   id,
   list,
+  mapOf,
   problem,
   numberWithin,
   record,
@@ -76,3 +79,6 @@ export const messageQuery = record({
   words: v.exactOptional(flag()),
   afterSeq: v.exactOptional(wholeNumber(0, Number.MAX_SAFE_INTEGER)),
 })
+
+/** See `mergedText`. A request that has it responds with the text as it is stored. */
+export const seenTexts = parameter<SeenTexts | undefined>('seen', v.optional(mapOf(list(text(16), 100_000))))

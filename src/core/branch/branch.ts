@@ -112,18 +112,26 @@ export function branchDifference(
   atMs: number,
   change: BranchChange,
 ): BranchDifference {
-  const before = allFaults(experiment).filter((fault) => fault.atMs >= atMs)
-  const after = change.faults ?? before
+  return {
+    ...faultDifference(allFaults(experiment), atMs, change.faults),
+    ...(change.heals && { healed: allFaults(experiment).filter((_, i) => change.heals!.includes(idAt(i))) }),
+    deeds: interventionsOf(change, atMs).map(({ intervention }) => intervention),
+  }
+}
+
+/** How a `schedule` from `atMs` on differs from the parent's faults. */
+export function faultDifference(
+  parentFaults: readonly Fault[],
+  atMs: number,
+  schedule?: readonly Fault[],
+): Pick<BranchDifference, 'added' | 'leftOut'> {
+  const before = parentFaults.filter((fault) => fault.atMs >= atMs)
+  const after = schedule ?? before
   const without = (faults: readonly Fault[], others: readonly Fault[]): Fault[] => {
     const otherKeys = new Set(others.map((fault) => canonicalJson({ ...fault })))
     return faults.filter((fault) => !otherKeys.has(canonicalJson({ ...fault })))
   }
-  return {
-    added: without(after, before),
-    leftOut: without(before, after),
-    ...(change.heals && { healed: allFaults(experiment).filter((_, i) => change.heals!.includes(idAt(i))) }),
-    deeds: interventionsOf(change, atMs).map(({ intervention }) => intervention),
-  }
+  return { added: without(after, before), leftOut: without(before, after) }
 }
 
 /** Validates a change whose shape is already checked. Returns the first problem with its path, or null. */

@@ -124,8 +124,11 @@ export class CampaignFile {
   static setAuthorText(path: string, text: AuthorText): void {
     const file = CampaignFile.resume(path)
     try {
-      file.#write('CREATE TABLE IF NOT EXISTS notes (place INTEGER PRIMARY KEY, text TEXT NOT NULL)')
-      file.#write('INSERT OR REPLACE INTO notes VALUES (1, ?)', JSON.stringify(text))
+      // Not in WAL mode, which a full disk could leave on: the file could then not even be read.
+      withDiskErrors(path, () => {
+        file.#database.run('CREATE TABLE IF NOT EXISTS notes (place INTEGER PRIMARY KEY, text TEXT NOT NULL)')
+        file.#database.run('INSERT OR REPLACE INTO notes VALUES (1, ?)', JSON.stringify(text))
+      })
     } finally {
       file.close()
     }

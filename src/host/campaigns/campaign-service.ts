@@ -13,6 +13,7 @@ import {
 } from '#platform/files.ts'
 import { coreCount } from '#platform/threads.ts'
 import { exportFile } from '../../contract/export-formats.ts'
+import { mergedAuthorText, type SeenTexts } from '../../contract/merged-texts.ts'
 import type { FileContent } from '../../contract/api.ts'
 import type {
   CampaignFormat,
@@ -144,7 +145,9 @@ export class CampaignService {
       try {
         const { campaign, state } = await readCampaign({ path, name })
         await this.#halt()
-        if (this.#isStored) (await this.#savedCampaigns()).keep(this.#path)
+        const saved = await this.#savedCampaigns()
+        if (this.#isStored) saved.keep(this.#path)
+        saved.shareAuthorText(campaign.id, path)
         CampaignFile.remove(this.#path)
         withDiskErrors(this.#path, () => move(path, this.#path))
         this.#campaign = campaign
@@ -255,16 +258,19 @@ export class CampaignService {
   authorText(id: string): Promise<AuthorText> {
     return this.#enqueue(async () => {
       await this.#requireIdle(id)
-      return (await import('./campaign-file.ts')).CampaignFile.authorText(this.#path)
+      return (await this.#savedCampaigns()).currentText(id, this.#path)
     })
   }
 
-  setAuthorText(id: string, text: AuthorText): Promise<void> {
+  /** Returns the text as it is stored. */
+  setAuthorText(id: string, written: AuthorText, seen?: SeenTexts): Promise<AuthorText> {
     return this.#enqueue(async () => {
       await this.#requireIdle(id)
       const [{ CampaignFile }, saved] = [await import('./campaign-file.ts'), await this.#savedCampaigns()]
+      const text = mergedAuthorText(saved.currentText(id, this.#path), written, seen)
       CampaignFile.setAuthorText(this.#path, text)
       saved.setAuthorText(id, text)
+      return text
     })
   }
 

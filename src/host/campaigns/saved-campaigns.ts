@@ -12,6 +12,7 @@ import {
   writeAtomically,
 } from '#platform/files.ts'
 import type { SavedCampaign } from '../../contract/campaign.ts'
+import { mergedAuthorText, TextsTooLong } from '../../contract/merged-texts.ts'
 import type { UnreadableRun } from '../../contract/run.ts'
 import { reasonOf, UserError } from '../../contract/user-error.ts'
 import { hashOf } from '../../core/base/hash.ts'
@@ -34,6 +35,8 @@ export class SavedCampaigns {
   readonly #listed = new Map<string, SavedCampaign>()
   /** By `versionOf` a file: null if it was readable, or why the last `list` left it out. */
   readonly #problems = new Map<string, UserError | null>()
+  /** By path, why a copy could not be merged. */
+  readonly #unmerged = new Map<string, UserError>()
 
   /** A deleted campaign waits in `bin` for an undo. */
   constructor(folder: string, bin: string) {
@@ -59,11 +62,15 @@ export class SavedCampaigns {
     return readBytes(this.#existing(this.#pathOf(id)))
   }
 
-  /** Copies a closed campaign file here, unless it has no runs that are not here yet. One that cannot be read is kept too. */
+  /**
+   * Copies a closed campaign file here, unless it has no runs that are not here yet. One that cannot be read is kept too.
+   * If the campaign is here already, both files first get both texts.
+   */
   keep(path: string): void {
     const found = inspect(path, ({ id, runCount }) => ({ id, runCount }))
     const isReadable = !(found instanceof UserError)
     const target = this.#pathOf(isReadable ? found.id : hashOf(versionOf(path)))
+    if (isReadable) this.currentText(found.id, path)
     const kept = pathExists(target) ? inspect(target, ({ runCount }) => runCount) : 0
     if (isReadable && kept instanceof UserError) this.setAside(target)
     else if (isReadable && found.runCount <= Number(kept)) return
@@ -71,7 +78,7 @@ export class SavedCampaigns {
     writeAtomically(target, readBytes(path))
   }
 
-  /** Moves an unreadable file here, under a name that no campaign has. Returns its new path. */
+  /** Moves a file that cannot be used here, under a name that no campaign has. Returns its new path. */
   setAside(path: string): string {
     const target = this.#pathOf(`unreadable-${hashOf(versionOf(path))}`)
     withDiskErrors(path, () => {
@@ -81,13 +88,52 @@ export class SavedCampaigns {
     return target
   }
 
+  /** Gives the saved campaign and another file of it the texts of both. Returns them. */
+  shareAuthorText(id: string, path: string): AuthorText {
+    const files = [...(this.hasReadable(id) ? [this.#pathOf(id)] : []), path]
+    const texts = files.map((file) => CampaignFile.authorText(file))
+    const text = texts.reduce((stored, other) => mergedAuthorText(stored, other, {}))
+    for (const [index, file] of files.entries())
+      if (JSON.stringify(texts[index]) !== JSON.stringify(text)) CampaignFile.setAuthorText(file, text)
+    return text
+  }
+
+  /** The same for the current campaign's file. A saved text that does not fit must not block it, and is set aside. */
+  currentText(id: string, path: string): AuthorText {
+    try {
+      return this.shareAuthorText(id, path)
+    } catch (error) {
+      if (!(error instanceof TextsTooLong)) throw error
+      this.setAside(this.#pathOf(id))
+      writeAtomically(this.#pathOf(id), readBytes(path))
+      return CampaignFile.authorText(path)
+    }
+  }
+
+  /** Merges each file whose name is no id, as a copy that a sync tool or a file manager has made, into its campaign. */
+  #mergeCopies(): void {
+    for (const path of this.#paths().filter((other) => !isNamedById(other)))
+      try {
+        const id = inspect(path, (campaign) => campaign.id)
+        if (id instanceof UserError) continue
+        this.shareAuthorText(id, path)
+        this.keep(path)
+        moveToBin(path, joinPath(this.#bin, baseNameOf(path)))
+      } catch (error) {
+        if (!(error instanceof UserError)) throw error
+        this.#unmerged.set(path, error)
+      }
+  }
+
   setAuthorText(id: string, text: AuthorText): void {
     if (this.hasReadable(id)) CampaignFile.setAuthorText(this.#pathOf(id), text)
   }
 
   /** The newest first. `unreadable` has the other files. */
   list(language: Language): SavedCampaign[] {
+    this.#mergeCopies()
     return this.#paths()
+      .filter(isNamedById)
       .flatMap((path) => {
         const key = `${versionOf(path)} ${language}`
         const listed =
@@ -102,8 +148,9 @@ export class SavedCampaigns {
   }
 
   unreadable(): UnreadableRun[] {
+    this.#mergeCopies()
     return this.#paths().flatMap((path) => {
-      const problem = this.#problemOf(path)
+      const problem = this.#problemOf(path) ?? this.#unmerged.get(path) ?? null
       return problem === null ? [] : unreadableCampaign(path, problem.sentence)
     })
   }
@@ -159,6 +206,10 @@ export function savedCampaignOf(
 export function unreadableCampaign(path: string, problem: CatalogueText): UnreadableRun {
   const id = baseNameOf(path)
   return { id, kind: 'comparison', path, problem: new UserError(problem).withFileName(path, id).sentence }
+}
+
+function isNamedById(path: string): boolean {
+  return /^[0-9a-f]{16}\.campaign$/.test(baseNameOf(path))
 }
 
 /** Changes whenever the file does. */

@@ -111,18 +111,20 @@ function studentApi(
   return {
     'labs.list': async () => {
       registry.refresh()
+      progress.refresh()
       return registry.listed.map((lab) => progress.info(lab, isShipped(lab.id)))
     },
     'labs.open': async (id) => {
+      progress.refresh()
       const lab = registry.find(id)
       await liveSteps.settled(lab)
       const facts = await runFacts.of(lab, progress.of(lab.id).runs)
       const shown = withIncidentsHidden(progress.isBugRevealed(lab) ? withoutSecrets(lab) : lab, progress)
       return withFactsFilledIn(shown, facts)
     },
-    'labs.answer': async (id, stepId, answer) => {
+    'labs.answer': async (id, stepId, answer, seen) => {
       const { lab, step } = answeredStep(registry, id, stepId, answer)
-      if (step.kind === 'free-text' && String(answer).trim() === '') return progress.erase(lab, step)
+      if (step.kind === 'free-text') return progress.write(lab, step, String(answer), seen)
       if (step.kind === 'observation') return answerObservation(lab, step, answer, progress, library)
       const updated = progress.answer(lab, step, answer, await passes(step, answer, histories))
       if (step.kind === 'question') await publishRevealed()
@@ -177,6 +179,7 @@ function studentApi(
     },
     ...progressApi(registry, progress, liveSteps.attempts, publishRevealed),
     'labs.submit': async (id, student, studentId = '') => {
+      progress.refresh()
       await liveSteps.finish(registry.find(id))
       const { lab, author, runsOf } = workToSubmit(registry, progress, id, { student, studentId })
       return submissionFile(lab, progress.of(lab.id), author, library, runsOf)

@@ -12,9 +12,9 @@ export function programsApi(
   service: CodeService,
 ): ProgramsApi {
   return {
-    'labs.saveCode': async (id, stepId, source) => {
+    'labs.saveCode': async (id, stepId, source, seen) => {
       const { lab, step } = registry.step(id, stepId, ['programming'])
-      return progress.saveDraft(lab, step, source)
+      return progress.saveDraft(lab, step, source, seen)
     },
     'labs.testCode': async (id, stepId, source, keepDraft) => {
       const { lab, step } = registry.step(id, stepId, ['programming'])

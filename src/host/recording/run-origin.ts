@@ -1,8 +1,9 @@
 /** The relation of a branched or shrunk run to its parent. */
 import type { RunOrigin } from '../../contract/run.ts'
-import { branchDifference, type RunParent } from '../../core/branch/branch.ts'
+import { branchDifference, faultDifference, type RunParent } from '../../core/branch/branch.ts'
 import type { ManualRecord } from '../../core/branch/undo.ts'
 import { driverCapabilities, type Experiment } from '../../core/experiment/experiment.ts'
+import type { Fault } from '../../core/model/fault.ts'
 import { sizeOf, type ShrunkFrom } from '../../core/debug/shrink/shrink.ts'
 
 interface DerivedRun {
@@ -46,15 +47,17 @@ export function originOf(
   }
 }
 
-/** Adds the faults that a branch added and removed, if its parent's experiment is available. */
+/** Adds the faults that a branch added and removed, if its parent's faults are available. */
 export function resolvedOrigin(
   origin: RunOrigin,
-  experimentOf: (id: string) => Experiment | null,
+  faultsOf: (id: string) => readonly Fault[] | null,
 ): RunOrigin {
   if (origin.kind !== 'branch' || origin.schedule === undefined) return origin
-  const experiment = experimentOf(origin.parentId)
-  if (experiment === null) return origin
+  const faults = faultsOf(origin.parentId)
+  if (faults === null) return origin
   const { schedule, ...rest } = origin
-  const { added, leftOut } = branchDifference(experiment, origin.atUs / 1000, { faults: schedule })
-  return { ...rest, difference: { ...origin.difference, added, leftOut } }
+  return {
+    ...rest,
+    difference: { ...origin.difference, ...faultDifference(faults, origin.atUs / 1000, schedule) },
+  }
 }

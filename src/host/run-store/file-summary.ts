@@ -1,50 +1,43 @@
 import type { RunSummary } from '../../contract/run.ts'
-import type { Experiment } from '../../core/experiment/experiment.ts'
+import { allFaults } from '../../core/experiment/all-faults.ts'
+import type { Fault } from '../../core/model/fault.ts'
 import { branchesOf } from '../branch/branch-notes.ts'
 import { summaryOf } from '../recording/recorded-run.ts'
-import { openRunFile, readExperiment, type RunFile } from '../recording/run-file.ts'
+import type { RunFile } from '../recording/run-file.ts'
 import { resolvedOrigin } from '../recording/run-origin.ts'
 
-/** A run file's entry in the list of runs. Closes the file. */
-export function summarizeAndClose(file: RunFile): RunSummary {
+/** All that the list of runs needs of a file. */
+export interface ListedRun {
+  readonly summary: RunSummary
+  readonly faults: readonly Fault[]
+  /** The ids of the branches that are noted in it. */
+  readonly descendants: readonly string[]
+}
+
+/** Closes the file. */
+export function listAndClose(file: RunFile): ListedRun {
   try {
-    return summaryOf(file.record, file.trace.length, file.majorEvents)
+    return {
+      summary: summaryOf(file.record, file.trace.length, file.majorEvents),
+      faults: allFaults(file.record.experiment),
+      descendants: branchesOf(file).map(({ id }) => id),
+    }
   } finally {
     file.close()
   }
 }
 
-/** Relates each branch to its parent, or to an ancestor if that is not among the runs. They are newest first. */
-export function withResolvedOrigins(
-  runs: readonly RunSummary[],
-  pathOf: (id: string) => string,
-): RunSummary[] {
-  const readable = new Set(runs.map(({ id }) => id))
-  const experimentOf = (id: string): Experiment | null =>
-    readable.has(id) ? readExperiment(pathOf(id)) : null
-  return runs.map((run, index) => {
-    if (run.origin === undefined) return run
-    const origin = resolvedOrigin(run.origin, experimentOf)
-    if (origin.kind !== 'branch' || run.moves === undefined || readable.has(origin.parentId))
-      return { ...run, origin }
-    const ancestor = runs
-      .slice(index + 1)
-      .find(
-        ({ id, seed, protocol, moves }) =>
-          moves !== undefined &&
-          seed === run.seed &&
-          protocol === run.protocol &&
-          hasDescendant(pathOf(id), run.id),
-      )
-    return { ...run, origin: { ...origin, ...(ancestor && { ancestorId: ancestor.id }) } }
+/** Relates each branch to its parent, or to its newest ancestor if that is not among the runs. They are newest first. */
+export function withResolvedOrigins(runs: readonly ListedRun[]): RunSummary[] {
+  const faults = new Map(runs.map((run) => [run.summary.id, run.faults]))
+  const ancestors = new Map<string, string>()
+  const resolved = runs.toReversed().map(({ summary, descendants }) => {
+    const ancestorId = ancestors.get(summary.id)
+    if (summary.moves !== undefined) for (const id of descendants) ancestors.set(id, summary.id)
+    if (summary.origin === undefined) return summary
+    const origin = resolvedOrigin(summary.origin, (id) => faults.get(id) ?? null)
+    const isOrphan = origin.kind === 'branch' && summary.moves !== undefined && !faults.has(origin.parentId)
+    return { ...summary, origin: { ...origin, ...(isOrphan && ancestorId !== undefined && { ancestorId }) } }
   })
-}
-
-function hasDescendant(path: string, id: string): boolean {
-  const file = openRunFile(path, 'trusting')
-  try {
-    return branchesOf(file).some((note) => note.id === id)
-  } finally {
-    file.close()
-  }
+  return resolved.toReversed()
 }

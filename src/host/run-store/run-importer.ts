@@ -12,16 +12,28 @@ import {
 } from '#platform/files.ts'
 import { yieldToEventLoop } from '#platform/threads.ts'
 import type { FileContent } from '../../contract/api.ts'
+import { isId } from '../../contract/guard/field.ts'
+import { mergedAuthorText, mergedText } from '../../contract/merged-texts.ts'
+import { chosenMomentsMax, emptyRunAbout, type AuthorText } from '../../core/report/run-about.ts'
 import { reasonOf, UserError } from '../../contract/user-error.ts'
 import type { LibraryProgress, RunSummary } from '../../contract/run.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { diskProblem } from '../../platform/disk-problem.ts'
 import type { NamedFile } from '../../platform/file.ts'
 import { convertJournal } from '../recording/legacy-journal.ts'
+import type { RunRecord } from '../recording/recorded-run.ts'
 import { recoverRun } from '../recording/recovered-run.ts'
-import { dropExtras, isBlankRunFile, openRunFile, type RunFile } from '../recording/run-file.ts'
+import {
+  dropExtras,
+  isBlankRunFile,
+  openRunFile,
+  writeChosenMoments,
+  writeGivenName,
+  writeNotes,
+  type RunFile,
+} from '../recording/run-file.ts'
 import { runFileExtension } from '../recording/unfinished-runs.ts'
-import { summarizeAndClose } from './file-summary.ts'
+import { listAndClose } from './file-summary.ts'
 import type { IndexEntry } from './run-index.ts'
 
 const dayMs = 86_400_000
@@ -34,6 +46,8 @@ interface ImportTarget {
   indexEntry(id: string): IndexEntry
   read(path: string): RunFile
   delete(id: string): void
+  /** Closes the open files, so that one can be changed. */
+  releaseFiles(): void
 }
 
 export interface Recovered {
@@ -90,6 +104,26 @@ export class RunImporter {
     }
   }
 
+  /**
+   * The id under which a file of the library is listed. A run whose file has no id for a name, as a copy that a sync tool
+   * or a file manager has made, gets one: its own, or else that with a number.
+   */
+  idOfFile(name: string): string {
+    if (isId(name) || this.#target.indexEntry(name).summary === null) return name
+    const path = this.#target.pathFor(name)
+    try {
+      const file = openRunFile(path, 'trusting')
+      file.close()
+      let id = file.record.id
+      for (let number = 2; pathExists(this.#target.pathFor(id)); number++) id = `${file.record.id}-${number}`
+      move(path, this.#target.pathFor(id))
+      return id
+    } catch (error) {
+      console.warn(`faultline: ${name} could not be renamed: ${(error as Error).message}`)
+      return name
+    }
+  }
+
   /** Completes the run files that a crash or a failure left unfinished. */
   recover(unfinishedPaths: readonly string[]): Recovered {
     const ids: string[] = []
@@ -139,12 +173,33 @@ export class RunImporter {
       other.close()
       if (other.record.fingerprint !== fingerprint || other.record.recordedAt !== recordedAt)
         throw new UserError(problemAt(source, textFor('library.idTaken', { id })))
-      return summarizeAndClose(this.#target.read(path))
+      this.#target.releaseFiles()
+      addTexts(path, other.record, record)
+      return listAndClose(this.#target.read(path)).summary
     }
     dropExtras(source)
     move(source, path)
-    return summarizeAndClose(this.#target.read(path))
+    return listAndClose(this.#target.read(path)).summary
   }
+}
+
+/** Gives a run the texts of another copy of it, beside its own. If any do not fit together, nothing changes. */
+function addTexts(path: string, own: RunRecord, copy: RunRecord): void {
+  const textOf = ({ about = emptyRunAbout, notes }: RunRecord): AuthorText => ({ about, notes })
+  const text = mergedAuthorText(textOf(own), textOf(copy), {})
+  const name = mergedText('name', own.givenName ?? '', copy.givenName ?? '', {}) || undefined
+  const moments = new Map(own.chosenMoments?.map((moment) => [moment.atUs, moment]))
+  for (const moment of copy.chosenMoments ?? []) {
+    const { caption = '' } = moments.get(moment.atUs) ?? {}
+    moments.set(moment.atUs, { ...moment, caption: mergedText('caption', caption, moment.caption, {}) })
+  }
+  if (moments.size > chosenMomentsMax)
+    throw new UserError(textFor('library.tooManyMoments', { max: chosenMomentsMax }))
+  const sorted = [...moments.values()].sort((a, b) => a.atUs - b.atUs)
+  const differs = (a: unknown, b: unknown): boolean => JSON.stringify(a) !== JSON.stringify(b)
+  if (differs(text, textOf(own))) writeNotes(path, text.notes, text.about)
+  if (name !== own.givenName) writeGivenName(path, name)
+  if (differs(sorted, own.chosenMoments ?? [])) writeChosenMoments(path, sorted)
 }
 
 /** Names the file in the error as the user knows it, not by its temporary path. */

@@ -12,16 +12,13 @@ import {
 } from '#platform/files.ts'
 import { appVersion, buildId } from '#platform/shipped.ts'
 import { reasonOf, UserError } from '../../contract/user-error.ts'
-import type { RunSummary } from '../../contract/run.ts'
 import type { CatalogueText } from '../../core/text/catalogue-text.ts'
 import type { RunFile } from '../recording/run-file.ts'
-import { summarizeAndClose } from './file-summary.ts'
+import { listAndClose, type ListedRun } from './file-summary.ts'
 
-export interface IndexEntry {
-  readonly summary: RunSummary | null
-  /** The reason why there is no summary. */
-  readonly problem: CatalogueText | null
-}
+export type IndexEntry =
+  | (ListedRun & { readonly problem: null })
+  | { readonly summary: null; readonly problem: CatalogueText }
 
 /**
  * The summaries of a library's runs. A run with outdated measures is measured from its whole trace, which takes seconds,
@@ -30,10 +27,7 @@ export interface IndexEntry {
 export class RunIndex {
   readonly #folder: string
   readonly #open: (path: string) => RunFile
-  readonly #entries = new Map<
-    string,
-    { modifiedMs: number; readonly revealed: string; readonly entry: IndexEntry }
-  >()
+  readonly #entries = new Map<string, { modifiedMs: number; readonly revealed: string; entry: IndexEntry }>()
 
   constructor(cacheFolder: string, open: (path: string) => RunFile) {
     this.#folder = cacheFolder
@@ -48,7 +42,8 @@ export class RunIndex {
     const key = JSON.stringify([modifiedMs, revealed])
     let entry: IndexEntry
     try {
-      entry = { summary: { ...this.#summary(id, path, key), id }, problem: null }
+      const listed = this.#listed(id, path, key)
+      entry = { ...listed, summary: { ...listed.summary, id }, problem: null }
     } catch (error) {
       entry = {
         summary: null,
@@ -59,12 +54,15 @@ export class RunIndex {
     return entry
   }
 
-  /** Call this before a write that changes no summary, and its result afterwards. The run is then not read again. */
-  keep(id: string, path: string): () => void {
+  /** Call this before a branch is noted in a run's file, and its result afterwards. The run is then not read again. */
+  keep(id: string, path: string, branch: string): () => void {
     const cached = this.#entries.get(id)
     const isCurrent = cached?.modifiedMs === modifiedAtMs(path)
     return () => {
-      if (isCurrent) cached.modifiedMs = modifiedAtMs(path)
+      if (!isCurrent) return
+      const { entry } = cached
+      cached.modifiedMs = modifiedAtMs(path)
+      if (entry.summary !== null) cached.entry = { ...entry, descendants: [...entry.descendants, branch] }
     }
   }
 
@@ -77,19 +75,19 @@ export class RunIndex {
     })
   }
 
-  #summary(id: string, path: string, fileKey: string): RunSummary {
+  #listed(id: string, path: string, fileKey: string): ListedRun {
     const key = (): string => `${appVersion()} ${buildId()} ${fileSize(path)} ${fileKey}`
     const cacheFile = joinPath(this.#folder, `${id}.json`)
-    const cached = tryOrNull(() => JSON.parse(readText(cacheFile)) as { key: string; summary: RunSummary })
-    if (cached !== null && cached.key === key()) return cached.summary
+    const cached = tryOrNull(() => JSON.parse(readText(cacheFile)) as { key: string; listed?: ListedRun })
+    if (cached?.listed !== undefined && cached.key === key()) return cached.listed
     const file = this.#open(path)
-    const summary = summarizeAndClose(file)
+    const listed = listAndClose(file)
     if (file.isRemeasured)
       tryOrNull(() => {
         makeFolder(this.#folder)
-        writeAtomically(cacheFile, JSON.stringify({ key: key(), summary }))
+        writeAtomically(cacheFile, JSON.stringify({ key: key(), listed }))
       })
-    return summary
+    return listed
   }
 }
 

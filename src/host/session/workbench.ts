@@ -9,6 +9,7 @@
  * - Spares are threads that load their code in advance, so that a live run starts quickly.
  */
 import { localLaunch, type Launch } from '../../contract/launch.ts'
+import type { SeenTexts } from '../../contract/merged-texts.ts'
 import type { BranchAnswer } from '../../contract/run.ts'
 import { UserError } from '../../contract/user-error.ts'
 import type { ContinueOptions, SessionFrame, SessionState } from '../../contract/session.ts'
@@ -102,10 +103,12 @@ export class Workbench {
   }
 
   /** Names a run, whether it is in progress or saved. A blank name brings back that of its experiment. */
-  async rename({ call }: Library, id: string, name: string): Promise<void> {
-    const givenName = name.trim() === '' ? undefined : name
-    if (!(await this.soFar(id)?.('rename', givenName))) await call('rename', id, givenName)
+  async rename({ call }: Library, id: string, name: string, seen?: SeenTexts): Promise<string> {
+    let givenName = name.trim() === '' ? undefined : name
+    // Every page is sent the name of a run in progress.
+    if (!(await this.soFar(id)?.('rename', givenName))) givenName = await call('rename', id, givenName, seen)
     if (this.#session?.state.runId === id) this.#session.showName(givenName)
+    return givenName ?? ''
   }
 
   /** Wraps the library, so that a call which needs the run that is being saved in the background waits until it is there. */

@@ -1,5 +1,7 @@
 import type { AppClient } from '../../contract/bridge.ts'
 import type { AppStreams, StreamName } from '../../contract/streams.ts'
+import { textFor } from '../../core/text/catalogue-text.ts'
+import { formatText } from '../../core/text/format.ts'
 
 const reconnectMs = { from: 250, to: 4_000 }
 
@@ -31,6 +33,9 @@ async function post(token: string, channel: string, parameters: readonly unknown
     method: 'POST',
     headers: { 'content-type': 'application/json', 'x-faultline-token': token },
     body: JSON.stringify(parameters),
+  }).catch((cause: unknown) => {
+    const language = document.documentElement.lang === 'zh-CN' ? 'zh-CN' : 'en'
+    throw new Error(formatText(textFor('app.hostLost'), language), { cause })
   })
   const body = (await response.json()) as { value?: unknown; error?: string; closing?: true }
   // As in the desktop app, a request that a shutdown interrupts stays unanswered.
@@ -45,6 +50,7 @@ function streamSocket(token: string): { listen(name: StreamName, listener: Liste
   let socket: WebSocket | null = null
   let waitMs = reconnectMs.from
   let wasOpen = false
+  let isLost = false
 
   function notify(name: StreamName, frame: AppStreams[StreamName]): void {
     for (const listener of listeners.get(name) ?? []) listener(frame as never)
@@ -53,6 +59,8 @@ function streamSocket(token: string): { listen(name: StreamName, listener: Liste
   /** A reconnected socket has missed frames, so the current states of the run and the campaign are fetched instead. */
   async function onOpen(): Promise<void> {
     waitMs = reconnectMs.from
+    if (isLost) notify('connection', 'restored')
+    isLost = false
     if (!wasOpen) return void (wasOpen = true)
     const frame = (await post(token, 'session.get', [])) as AppStreams['session'] | null
     if (frame !== null) notify('session', frame)
@@ -76,6 +84,9 @@ function streamSocket(token: string): { listen(name: StreamName, listener: Liste
     socket.addEventListener('close', () => {
       socket = null
       if (listeners.size === 0) return
+      // A socket that is back at the first try is no news.
+      isLost = waitMs > reconnectMs.from
+      if (isLost) notify('connection', 'lost')
       setTimeout(open, waitMs)
       waitMs = Math.min(reconnectMs.to, waitMs * 2)
     })

@@ -2,14 +2,16 @@
 import { useEventListener } from '@vueuse/core'
 import { ConfigProvider, TooltipProvider } from 'reka-ui'
 import { computed, defineAsyncComponent, onBeforeUnmount, ref, watch } from 'vue'
-import { currentLanguage, t } from '../kit/text/text.ts'
+import { currentLanguage, localize, t } from '../kit/text/text.ts'
 import CommandPalette from './CommandPalette.vue'
 import DesktopShell from './desktop/DesktopShell.vue'
 import FileDrop from './files/FileDrop.vue'
 import KeyboardHelp from './KeyboardHelp.vue'
+import LostHost from './LostHost.vue'
 import NoticeList from './NoticeList.vue'
 import TitleBar from './TitleBar.vue'
 import ReadFailure from '../kit/ReadFailure.vue'
+import { useConnection } from '../stores/host/connection.ts'
 import { useFailedReads } from '../stores/host/failed-reads.ts'
 import type { StorageProblem } from '../../contract/streams.ts'
 import { apiClient } from '../api/api-client.ts'
@@ -39,6 +41,7 @@ const session = useSession()
 const analysis = useAnalysis()
 const navigation = useNavigation()
 const notices = useNotices()
+const connection = useConnection()
 const failedReads = useFailedReads()
 const presets = usePresets()
 const runs = useRuns()
@@ -71,7 +74,12 @@ useEventListener(
   },
 )
 
-const unsubscribers = [analysis.listen(), runs.listen()]
+const unsubscribers = [
+  analysis.listen(),
+  runs.listen(),
+  connection.listen(),
+  apiClient().listen('fileProblem', (problem) => notices.showError(localize(problem))),
+]
 
 // Only a lab needs a run that has ended, for its submission.
 const wantsEnded = parseLink(location.hash)?.page?.view === 'lab'
@@ -98,6 +106,7 @@ onBeforeUnmount(() => unsubscribers.forEach((unsubscribe) => unsubscribe()))
     <TooltipProvider :delay-duration="400" :skip-delay-duration="200">
       <div class="app stack">
         <TitleBar />
+        <LostHost />
         <ReadFailure :error="failedReads.unplaced" />
         <main class="fill" :aria-label="t('app.main')">
           <component :is="screen.component" v-if="isReady" :key="screen.key" v-bind="screen.props" />

@@ -14,13 +14,17 @@ const field = useTemplateRef('field')
 const button = useTemplateRef('button')
 
 /** The run is noted, because another may be shown by the time the field is left. */
-const edit = shallowRef<{ readonly runId: string; readonly before: string } | null>(null)
+const edit = shallowRef<{
+  readonly runId: string
+  readonly before: string
+  readonly given?: string | undefined
+} | null>(null)
 const typed = shallowRef('')
 const isTooLong = computed(() => typed.value.length > runNameLengthMax)
 
 async function begin(): Promise<void> {
   if (runId === null) return
-  edit.value = { runId, before: name }
+  edit.value = { runId, before: name, given: runName.givenName }
   typed.value = name
   await nextTick()
   field.value?.focus()
@@ -33,7 +37,7 @@ async function save(): Promise<void> {
   if (begun === null || isTooLong.value) return
   edit.value = null
   if (typed.value === begun.before) return
-  const isSaved = await notices.attempt(() => runName.rename(begun.runId, typed.value))
+  const isSaved = await notices.attempt(() => runName.rename(begun.runId, typed.value, begun.given))
   if (!isSaved) edit.value ??= begun
 }
 

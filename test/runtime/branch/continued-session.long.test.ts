@@ -255,7 +255,7 @@ test('requests to continue that overlap are served in turn, and each run is save
   const lab = await ContinuingHost.start()
   const { id } = (await lab.record(raft)).record
   const about = { author: 'Ada', question: 'Who leads?', prediction: 'n1', conclusion: '' }
-  await lab.host.api['runs.setNotes'](id, '', about)
+  await lab.host.api['reports.setText']({ run: id }, { about, notes: '' })
   const sessions = await Promise.all(
     Array.from({ length: breadth(2, 10) }, (_, i) => lab.continue(id, { atUs: 1_500_000 - i * 1_000 })),
   )

@@ -7,7 +7,7 @@ import { validityFold } from '../../../src/core/protocol/_user-code/code-validit
 import { formatText } from '../../../src/core/text/format.ts'
 import { idleRatePerSecond } from '../../../src/core/workload/client-timing.ts'
 import { replay } from '../../../src/host/replay/replay.ts'
-import { openRunFile, readExperiment, writeRunFile } from '../../../src/host/recording/run-file.ts'
+import { openRunFile, readRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
 import { textbookCluster } from '../../../src/core/experiment/sandbox.ts'
 import { sandboxRun } from '../experiment/sandbox-run.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
@@ -70,7 +70,7 @@ test.each<[WorkloadId, string]>([
 
 test("a run of 0.6.0 with a user's key keeps its answer, a new one reads the key back, and both replay", async () => {
   const newRun = join(scratchFolder(), 'new.faultline')
-  writeRunFile(newRun, await runExperiment(readExperiment(storedRun)))
+  writeRunFile(newRun, await runExperiment(readRunFile(storedRun).experiment))
   const answers: string[] = []
   for (const path of [storedRun, newRun]) {
     const file = openRunFile(path)

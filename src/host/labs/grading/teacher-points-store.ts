@@ -43,6 +43,7 @@ export class TeacherPointsStore {
   }
 
   read(): StoredTeacherPoints {
+    this.file.refresh()
     return { ...(this.file.content ?? noDecisions), problem: this.file.problem }
   }
 

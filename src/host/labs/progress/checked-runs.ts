@@ -19,12 +19,14 @@ export class CheckedRuns {
 
   /** A run that is checked again keeps its place. */
   set(run: CheckedRun): void {
+    this.#files.refresh()
     const index = this.all.findIndex((other) => other.runId === run.runId && isSameStep(other, run))
     if (this.all[index]?.passed === run.passed) return
     this.#files.change({ checkedRuns: index === -1 ? [...this.all, run] : this.all.with(index, run) })
   }
 
   remove(runId: string): void {
+    this.#files.refresh()
     this.#files.change({ checkedRuns: this.all.filter((run) => run.runId !== runId) })
   }
 
@@ -33,6 +35,7 @@ export class CheckedRuns {
   }
 
   reveal(step: StepReference): void {
+    this.#files.refresh()
     if (!this.isRevealed(step)) this.#files.change({ revealed: [...this.#revealed, step] })
   }
 

@@ -1,4 +1,5 @@
 import type { LabInfo, LabProgress, ProgressImport } from '../../../contract/lab.ts'
+import { mergedText, type SeenTexts } from '../../../contract/merged-texts.ts'
 import {
   recordAnswer,
   selectedIn,
@@ -39,11 +40,19 @@ export class LabProgressStore {
   readonly releasedRuns = new Set<string>()
   readonly #files: ProgressFiles
 
-  constructor(path: string) {
-    this.#files = new ProgressFiles(path, (problem) => this.problems.push(problem))
+  /** `report` gets the problems that arise after the start. */
+  constructor(path: string, report: (problem: CatalogueText) => void = () => undefined) {
+    let onProblem = (problem: CatalogueText): void => void this.problems.push(problem)
+    this.#files = new ProgressFiles(path, (problem) => onProblem(problem))
+    onProblem = report
     this.file = this.#files.file
     this.kept = this.#files.kept
     this.checkedRuns = new CheckedRuns(this.#files)
+  }
+
+  /** Takes in what a sync tool has delivered. Every change begins with it. */
+  refresh(): void {
+    this.#files.refresh()
   }
 
   /** The work, as a backup has it. */
@@ -116,6 +125,7 @@ export class LabProgressStore {
     passes: boolean,
     marks: readonly boolean[] = [],
   ): LabProgress {
+    this.refresh()
     const before = this.of(lab.id)
     const recorded = recordAnswer(lab, step, before.answers[step.id], answer, (id) => id in before.runs)
     const finalAnswers = this.all.firstAnswers?.[lab.id]?.[step.id]
@@ -156,13 +166,22 @@ export class LabProgressStore {
 
   /** Records those names, before the learner takes another. */
   keepDrawnFor(lab: Lab): void {
+    this.refresh()
     const [before, drawnFor] = [this.of(lab.id), this.drawnFor(lab)]
     if (Object.keys(drawnFor).length > Object.keys(before.drawnFor ?? {}).length)
       this.#set({ id: lab.id, hash: this.all.revisions[lab.id] ?? lab.hash }, { ...before, drawnFor })
   }
 
+  /** Saves a written answer. A blank one is no answer. */
+  write(lab: Lab, step: FreeTextStep, text: string, seen?: SeenTexts): LabProgress {
+    this.refresh()
+    const answer = mergedText('answer', String(this.of(lab.id).answers[step.id]?.last ?? ''), text, seen)
+    return answer.trim() === '' ? this.erase(lab, step) : this.answer(lab, step, answer, true)
+  }
+
   /** Takes back a written answer, and its pass. */
   erase(lab: Lab, { id }: FreeTextStep): LabProgress {
+    this.refresh()
     const before = this.of(lab.id)
     const { [id]: erased, ...answers } = before.answers
     if (erased === undefined) return before
@@ -171,6 +190,7 @@ export class LabProgressStore {
 
   /** Revokes the pass of an observation whose figures are not those of the run that would be submitted. */
   revoke(lab: Lab, step: ObservationStep, marks: readonly boolean[]): LabProgress {
+    this.refresh()
     const before = withMarks(this.of(lab.id), step, marks)
     return this.#set(lab, { ...before, passed: before.passed.filter((id) => id !== step.id) })
   }
@@ -180,6 +200,7 @@ export class LabProgressStore {
    * become final.
    */
   onOpened(lab: Lab, stepId: string): void {
+    this.refresh()
     const progress = this.of(lab.id)
     const { firstAnswers } = this.all
     const finalAnswers = firstAnswers?.[lab.id] ?? {}
@@ -202,6 +223,7 @@ export class LabProgressStore {
     passed: boolean,
     { keepsRun = false } = {},
   ): LabProgress {
+    this.refresh()
     const before = this.of(lab.id)
     const after = runId === before.runs[stepId] ? before : withAttemptCounted(before, stepId, passed)
     // The latest one is not in the list yet if an earlier release has checked it.
@@ -218,13 +240,16 @@ export class LabProgressStore {
     return updated
   }
 
-  saveDraft(lab: Lab, { skeleton }: ProgrammingStep, source: string): LabProgress {
+  saveDraft(lab: Lab, { skeleton }: ProgrammingStep, text: string, seen?: SeenTexts): LabProgress {
+    this.refresh()
     const before = this.of(lab.id)
+    const source = mergedText('source', before.drafts?.[skeleton.file] ?? skeleton.source, text, seen)
     return this.#set(lab, { ...before, drafts: { ...before.drafts, [skeleton.file]: source } })
   }
 
   /** The source that passed is kept, so that work on a later step cannot break this one. */
   onTested(lab: Lab, stepId: string, source: string, passed: boolean): LabProgress {
+    this.refresh()
     const before = this.of(lab.id)
     const after = source === before.programs?.[stepId] ? before : withAttemptCounted(before, stepId, passed)
     if (!passed && before.passed.includes(stepId)) return this.#set(lab, after)
@@ -236,6 +261,7 @@ export class LabProgressStore {
   }
 
   onPlayed(lab: Lab, stepId: string, play: StoredPlay, passed: boolean): LabProgress {
+    this.refresh()
     const before = this.of(lab.id)
     return this.#set(lab, {
       ...withNameOf(before, lab, stepId),
@@ -246,6 +272,7 @@ export class LabProgressStore {
 
   /** Clears the progress, except for the code, the attempts and the first answers whose result the learner has seen. */
   reset(lab: Lab): LabProgress {
+    this.refresh()
     const before = this.of(lab.id)
     const { answers, runs } = before
     const { firstAnswers } = this.all
@@ -260,6 +287,7 @@ export class LabProgressStore {
   }
 
   merge(backup: AllProgress): Omit<ProgressImport, 'student'> {
+    this.refresh()
     const { progress, restored } = merged(this.all, backup)
     if (restored.some((id) => hasWork(this.of(id)))) this.file.keepAsReplaced(this.#files.content)
     this.#files.change(progress)
@@ -277,6 +305,7 @@ export class LabProgressStore {
 
   /** The present work for the lab is set aside in its turn. Attempts and predictions since then still count. */
   restore({ path, lab, revision, progress }: ReplacedWork): void {
+    this.refresh()
     this.#files.setAside(this.all, lab)
     this.#set({ id: lab, hash: revision }, replacing(this.of(lab), progress))
     this.kept.markRestored(path)

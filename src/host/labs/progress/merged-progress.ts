@@ -9,6 +9,7 @@
  * helpers below, `own` is the progress that is there now.
  */
 import type { LabProgress } from '../../../contract/lab.ts'
+import { bothTexts, fits } from '../../../contract/merged-texts.ts'
 import { canonicalJson } from '../../../core/base/canonical-json.ts'
 import type { Json } from '../../../core/base/json.ts'
 import type { Attempts, AttemptsByStep, FirstAnswers } from '../../../core/lab/grading/answers.ts'
@@ -84,13 +85,16 @@ function union<T>(own: readonly T[] = [], other: readonly T[] = [], keyOf: (item
 function completedFromCopy(file: StoredProgress, copy: AllProgress): StoredProgress {
   let completed = file
   for (const [lab, copied] of Object.entries(copy.labs)) {
-    if (!hasLostWork(file, copy, lab)) continue
     const own = file.labs[lab]
     const revision = copy.revisions[lab]
+    if (own !== undefined && (file.revisions[lab] !== revision || !hasOtherWork(copied, own))) continue
     const firstAnswers = copy.firstAnswers?.[lab]
     completed = {
       ...completed,
-      labs: { ...completed.labs, [lab]: own === undefined ? copied : withWorkOf(own, copied) },
+      labs: {
+        ...completed.labs,
+        [lab]: own === undefined ? copied : withTextsOf(withWorkOf(own, copied), copied),
+      },
       revisions: { ...completed.revisions, ...(revision !== undefined && { [lab]: revision }) },
       ...(firstAnswers && {
         firstAnswers: { ...completed.firstAnswers, [lab]: { ...file.firstAnswers?.[lab], ...firstAnswers } },
@@ -100,20 +104,8 @@ function completedFromCopy(file: StoredProgress, copy: AllProgress): StoredProgr
   return completed
 }
 
-function hasLostWork(file: AllProgress, copy: AllProgress, lab: string): boolean {
-  const own = file.labs[lab]
-  if (own === undefined) return true
-  return file.revisions[lab] === copy.revisions[lab] && lacksWork(own, copy.labs[lab]!)
-}
-
 /** The members that hold work, by step or by file. */
 const workMembers = ['answers', 'runs', 'marks', 'drafts', 'programs', 'plays'] as const
-
-function lacksWork(own: LabProgress, other: LabProgress): boolean {
-  return workMembers.some((member) =>
-    Object.keys(other[member] ?? {}).some((key) => own[member]?.[key] === undefined),
-  )
-}
 
 /** Whether `own` has a pass, an answer or other work that `other` lacks, or has in another form. */
 export function hasOtherWork(own: LabProgress, other: LabProgress = emptyProgress): boolean {
@@ -143,6 +135,29 @@ function withWorkOf(own: LabProgress, other: LabProgress): LabProgress {
   const passed = [...other.passed.filter((step) => !hasOwnWork(step)), ...own.passed]
   const names = other.drawnFor && { drawnFor: { ...other.drawnFor, ...own.drawnFor } }
   return withAttemptsOf({ ...own, ...Object.fromEntries(combined), ...names, passed }, other)
+}
+
+/** Returns `own` with both versions of each written answer and program. Two that do not fit together stay apart. */
+function withTextsOf(own: LabProgress, other: LabProgress): LabProgress {
+  const both = (field: 'answer' | 'source', text: string, otherText = ''): string => {
+    const joined = bothTexts(field, text, otherText)
+    return fits(field, joined) ? joined : text
+  }
+  const answers = Object.entries(own.answers).map(([step, answer]) => {
+    // Only a written answer has neither a first version nor attempts.
+    const isWritten = answer.first === null && own.attempts?.[step] === undefined
+    const [text, otherText] = [answer.last, other.answers[step]?.last]
+    const areTexts = isWritten && typeof text === 'string' && typeof otherText === 'string'
+    return [step, areTexts ? { ...answer, last: both('answer', text, otherText) } : answer] as const
+  })
+  const drafts = Object.entries(own.drafts ?? {}).map(
+    ([file, source]) => [file, both('source', source, other.drafts?.[file])] as const,
+  )
+  return {
+    ...own,
+    answers: Object.fromEntries(answers),
+    ...(own.drafts && { drafts: Object.fromEntries(drafts) }),
+  }
 }
 
 export function hasWork({ answers, runs, programs, plays = {} }: LabProgress): boolean {

@@ -19,6 +19,7 @@ const format = storedFormats.progressBackup
 
 /** The answers and passed steps of all labs, without their runs. Personalised labs depend on the student's name. */
 export function exportProgress(store: LabProgressStore, student: string): FileContent {
+  store.refresh()
   const content = `${JSON.stringify({ kind, format, student, progress: store.all }, null, 2)}\n`
   return exportFile('json', `${kind}.json`, content)
 }

@@ -1,4 +1,4 @@
-/** The progress file and its copy. Each repairs the other. */
+/** The progress file and its copy. Each repairs the other, and a sync tool may replace either at any time. */
 import { parentFolder } from '#platform/files.ts'
 import { UserError } from '../../../contract/user-error.ts'
 import { textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
@@ -25,6 +25,8 @@ export class ProgressFiles {
   readonly #writer = crypto.randomUUID().slice(0, 8)
   /** The files that have other work and are not set aside yet. Until they are, nothing is written. */
   #outdated: VersionedFile<StoredProgress>[] = []
+  /** The same for work of this start, if both files have been replaced by versions without it. */
+  #displaced: StoredProgress[] = []
   #content: StoredProgress = noProgress
 
   constructor(path: string, report: (problem: CatalogueText) => void) {
@@ -45,6 +47,13 @@ export class ProgressFiles {
     return this.#content
   }
 
+  /** Takes in what another writer has delivered. Call it before reading what is to be changed. */
+  refresh(): void {
+    const changed = [this.file, this.kept.copy].filter((file) => file.refresh())
+    for (const { problem } of changed) if (problem !== null) this.#report(problem)
+    if (changed.length > 0 && !this.file.isNewer) this.#reconcile()
+  }
+
   change(change: Partial<StoredProgress>): void {
     const writes = this.#content.writes ?? {}
     const counted = { ...writes, [this.#writer]: (writes[this.#writer] ?? 0) + 1 }
@@ -53,6 +62,7 @@ export class ProgressFiles {
 
   /** Restores a `.broken` file that is valid. */
   restoreFile(): void {
+    this.refresh()
     if (this.#content !== (this.file.content ?? noProgress)) this.#write(this.#content)
     this.file.restore()
     this.#content = this.file.content!
@@ -70,8 +80,9 @@ export class ProgressFiles {
   #reconcile(): void {
     const { copy, copyPath } = this.kept
     const [own, copied] = [this.file.content ?? noProgress, copy.content ?? noProgress]
-    const result = (this.#content = combined(own, copied))
-    const isRestored = workOf(result) !== workOf(own)
+    const [before, stored] = [this.#content, combined(own, copied)]
+    const isBehind = before === noProgress || hasSeen(stored, before)
+    const result = (this.#content = isBehind ? stored : combined(stored, before))
     // The copy's work for another revision gets a file of its own, and an offer to restore it.
     const sameRevision = Object.keys(copied.labs).filter(
       (id) => copied.revisions[id] === result.revisions[id],
@@ -79,10 +90,12 @@ export class ProgressFiles {
     const loses = ({ labs }: AllProgress, ids = Object.keys(labs)): boolean =>
       ids.some((id) => hasOtherWork(labs[id]!, result.labs[id]))
     this.#outdated = [...(loses(own) ? [this.file] : []), ...(loses(copied, sameRevision) ? [copy] : [])]
-    if (isRestored) this.#report(textFor('file.restoredFromCopy', { path: this.#path, copyPath }))
+    if (!isBehind && before !== own && before !== copied && loses(before)) this.#displaced.push(before)
+    if (workOf(stored) !== workOf(own))
+      this.#report(textFor('file.restoredFromCopy', { path: this.#path, copyPath }))
     try {
       this.#setAsideOutdated()
-      if (isRestored || this.file.content === null) this.#write(result)
+      if (workOf(result) !== workOf(own) || this.file.content === null) this.#write(result)
       else this.#tryToCopy()
     } catch (error) {
       if (!(error instanceof UserError)) throw error
@@ -91,6 +104,11 @@ export class ProgressFiles {
   }
 
   #setAsideOutdated(): void {
+    for (const progress of this.#displaced) {
+      const keptPath = this.file.keepAsReplaced(progress)
+      this.#displaced = this.#displaced.slice(1)
+      this.#report(textFor('file.otherAnswersKept', { path: this.#path, keptPath }))
+    }
     for (const file of this.#outdated) {
       const isCopy = file === this.kept.copy
       if (isCopy) this.#setAsideReplaced(file.content!, this.#content)

@@ -3,6 +3,7 @@ import { computed, onBeforeUnmount, ref, watch } from 'vue'
 import { t } from '../../kit/text/text.ts'
 import { secondsText } from '../../kit/text/time-text.ts'
 import { useAutosave } from '../../kit/use-autosave.ts'
+import { textWriter, type TextWriter } from '../../stores/host/text-writer.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { useReplay } from '../../stores/run/replay.ts'
 import { usePlayhead } from '../../stores/actions/use-playhead.ts'
@@ -18,6 +19,7 @@ const bookmarks = computed(() => parseBookmarks(text.value))
 let runId: string | undefined
 /** The host lacks the latest text, so the notes that it has confirmed must not replace it. */
 let isEdited = false
+let writer: TextWriter<{ notes: string }>
 const autosave = useAutosave(save)
 
 watch(
@@ -28,6 +30,17 @@ watch(
     runId = shownId
     isEdited = false
     text.value = notes ?? ''
+    writer = textWriter({
+      label: 'unsaved.notes',
+      stored: { notes: text.value },
+      request: (texts, seen) => replay.saveNotes(shownId!, texts.notes, seen),
+      typed: () => ({ notes: text.value }),
+      show(texts) {
+        if (shownId !== runId) return
+        text.value = texts.notes
+        onInput()
+      },
+    })
   },
   { immediate: true },
 )
@@ -36,7 +49,7 @@ onBeforeUnmount(autosave.flush)
 async function save(): Promise<void> {
   const [id, notes] = [runId, text.value]
   if (id === undefined) return
-  const isSaved = await notices.attempt(() => replay.saveNotes(id, notes))
+  const isSaved = await notices.attempt(() => writer.write({ notes }))
   if (isSaved && id === runId && notes === text.value) isEdited = false
 }
 

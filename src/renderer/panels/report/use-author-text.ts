@@ -1,19 +1,19 @@
 /** The author's text for a report, which is stored while it is typed. */
 import { onScopeDispose, ref, type Ref } from 'vue'
 import type { ReportSubject } from '../../../contract/report-subject.ts'
-import type { RunAbout } from '../../../core/report/run-about.ts'
+import { authorFieldsOf, type AuthorFields } from '../../../contract/merged-texts.ts'
+import { emptyRunAbout } from '../../../core/report/run-about.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { onPageUnload } from '../../kit/page-unload.ts'
 import { useAutosave } from '../../kit/use-autosave.ts'
+import { textWriter } from '../../stores/host/text-writer.ts'
 import { useQuery, type Query } from '../../stores/host/use-query.ts'
 import { useReplay } from '../../stores/run/replay.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 
-type Fields = Record<keyof RunAbout | 'notes', string>
-
 export interface AuthorForm {
   /** Null until they are read. */
-  readonly fields: Ref<Fields | null>
+  readonly fields: Ref<AuthorFields | null>
   readonly error: Query<unknown>['error']
   /** Why the latest text is not stored. */
   readonly problem: Ref<string | null>
@@ -27,20 +27,33 @@ export interface AuthorForm {
 export function useAuthorText(subject: ReportSubject): AuthorForm {
   const replay = useReplay()
   const notices = useNotices()
-  const fields = ref<Fields | null>(null)
+  const fields = ref<AuthorFields | null>(null)
   const problem = ref<string | null>(null)
   const revision = ref(0)
+  const writer = textWriter({
+    label: 'unsaved.report',
+    stored: authorFieldsOf({ about: emptyRunAbout, notes: '' }),
+    async request({ notes, ...about }, seen) {
+      const stored = await apiClient().request('reports.setText', subject, { about, notes }, seen)
+      if ('run' in subject) replay.applySavedNotes(subject.run, { notes: stored.notes })
+      return authorFieldsOf(stored)
+    },
+    typed: () => fields.value!,
+    show: (shown) => (fields.value = shown),
+  })
   const { error } = useQuery('reports.text', () => [subject], {
-    onData: ({ about, notes }) => (fields.value = { ...about, notes }),
+    onData(stored) {
+      fields.value = authorFieldsOf(stored)
+      writer.onRead(authorFieldsOf(stored))
+    },
   })
   let isEdited = false
   let latest = Promise.resolve(true)
 
-  async function send({ notes, ...about }: Fields): Promise<boolean> {
+  async function send(typed: AuthorFields): Promise<boolean> {
     isEdited = false
     try {
-      await apiClient().request('reports.setText', subject, { about, notes })
-      if ('run' in subject) replay.applySavedNotes(subject.run, { notes })
+      await writer.write(typed)
       problem.value = null
       revision.value++
     } catch (cause) {

@@ -4,9 +4,11 @@ import { useIntervalFn } from '@vueuse/core'
 import { computed, ref, watch } from 'vue'
 import { duration } from '../../../core/protocol/_parts/key-figure.ts'
 import { localize, t } from '../../kit/text/text.ts'
+import { useConnection } from '../../stores/host/connection.ts'
 import { useSession } from '../../stores/run/session/session.ts'
 
 const session = useSession()
+const connection = useConnection()
 
 /** On the wall clock. The charts always trail by up to a second. */
 const noticedMs = { picture: 2_000, charts: 3_000 }
@@ -30,7 +32,7 @@ function measure(): typeof lag.value {
   return us / 1000 / state.speed >= noticedMs.charts ? { part: 'charts', us } : null
 }
 const text = computed(() =>
-  lag.value === null || session.state?.phase !== 'running'
+  lag.value === null || connection.isLost || session.state?.phase !== 'running'
     ? null
     : t(`status.behind.${lag.value.part}`, { time: localize(duration(lag.value.us)) }),
 )

@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import { isOpenEnded } from '../../../core/experiment/sandbox.ts'
 import { t } from '../../kit/text/text.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
+import { useConnection } from '../../stores/host/connection.ts'
 import { useReplay } from '../../stores/run/replay.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 
@@ -10,8 +11,10 @@ import { useWorkbench } from '../../stores/run/workbench.ts'
 const workbench = useWorkbench()
 const replay = useReplay()
 const draft = useDraft()
+const connection = useConnection()
 
 const text = computed(() => {
+  if (connection.isLost) return t('phase.disconnected')
   if (replay.isPreview) return t('bench.preview')
   // Shown here permanently, because a notice would vanish before anyone looked at a long sandbox run.
   const isAtLimit = isOpenEnded(workbench.experiment) && workbench.stop === null

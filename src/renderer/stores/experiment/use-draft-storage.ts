@@ -4,6 +4,7 @@ import { apiClient } from '../../api/api-client.ts'
 import { onPageUnload } from '../../kit/page-unload.ts'
 import { localize, t } from '../../kit/text/text.ts'
 import { useStoredForm } from '../../kit/use-stored-form.ts'
+import { useConnection } from '../host/connection.ts'
 import { useNotices } from '../ui/notices.ts'
 import { useDraft } from './draft.ts'
 
@@ -14,6 +15,8 @@ import { useDraft } from './draft.ts'
 export function useDraftStorage(): { readonly restore: () => Promise<void> } {
   const draft = useDraft()
   const notices = useNotices()
+  const { unsaved } = useConnection()
+  const key = Symbol('draft')
   /** The draft last sent to the host, or read from it. Null until `restore` has finished. */
   let sent: Draft | null = null
   /** The JSON of a draft that the host has not confirmed, because a reload may interrupt the request. */
@@ -35,13 +38,20 @@ export function useDraftStorage(): { readonly restore: () => Promise<void> } {
     try {
       await apiClient().request('draft.set', latest)
       isFailing = false
+      unsaved.delete(key)
       if (latest === draft.userDraft) unconfirmed.value.json = null
     } catch (error) {
       if (!isFailing) notices.showError(t('editor.notSaved', { reason: (error as Error).message }))
       isFailing = true
+      unsaved.set(key, { label: 'unsaved.experiment', text: JSON.stringify(latest.experiment), retry })
     }
     savingCount--
     await save()
+  }
+
+  function retry(): Promise<void> {
+    sent &&= { ...sent }
+    return save()
   }
 
   async function restore(): Promise<void> {

@@ -3,6 +3,7 @@ import { computed, shallowRef } from 'vue'
 import type { LabAnswer } from '../../../core/lab/grading/answers.ts'
 import { coveredLabs } from '../../../core/lab/course.ts'
 import { studentSetting, type FileContent } from '../../../contract/api.ts'
+import type { SeenTexts } from '../../../contract/merged-texts.ts'
 import type { Lab, LabCheckResult } from '../../../core/lab/lab.ts'
 import type { OfferedMoves } from '../../../core/lab/checks/run-match.ts'
 import { lastReadableStep } from '../../../core/lab/display/spoilers.ts'
@@ -124,9 +125,15 @@ export const useLabs = defineStore('labs', () => {
     return result
   }
 
-  async function saveCode(id: string, step: string, source: string): Promise<void> {
+  /** Saves a written answer or a program. */
+  async function saveText(
+    channel: 'labs.answer' | 'labs.saveCode',
+    ...[id, ...rest]: [id: string, step: string, text: string, seen: SeenTexts]
+  ): Promise<LabProgress> {
     noteWork(id)
-    setProgress(id, await apiClient().request('labs.saveCode', id, step, source))
+    const updated = await apiClient().request(channel, id, ...rest)
+    setProgress(id, updated)
+    return updated
   }
 
   /** The draft is left alone, since the student may edit it while the test waits for its turn. */
@@ -179,5 +186,5 @@ export const useLabs = defineStore('labs', () => {
     staging,
     lastCheckedRun,
   }
-  return { ...state, noteWork, load, refresh, reopen, answer, check, saveCode, testCode, reset, openFile }
+  return { ...state, noteWork, load, refresh, reopen, answer, check, saveText, testCode, reset, openFile }
 })

@@ -3,6 +3,7 @@ import { until } from '@vueuse/core'
 import { defineStore } from 'pinia'
 import { computed, markRaw, proxyRefs, ref, shallowRef } from 'vue'
 import type { RunDetail } from '../../../contract/run.ts'
+import type { SeenTexts } from '../../../contract/merged-texts.ts'
 import type { MessageSample } from '../../../contract/session.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { useQuery } from '../host/use-query.ts'
@@ -130,9 +131,10 @@ export const useReplay = defineStore('replay', () => {
     keptId.value = previewId
   }
 
-  async function saveNotes(runId: string, notes: string): Promise<void> {
-    await apiClient().request('runs.setNotes', runId, notes)
-    applySavedNotes(runId, { notes })
+  async function saveNotes(runId: string, written: string, seen: SeenTexts): Promise<{ notes: string }> {
+    const saved = { notes: await apiClient().request('runs.setNotes', runId, written, seen) }
+    applySavedNotes(runId, saved)
+    return saved
   }
 
   /** Updates the open run after its notes were saved. */

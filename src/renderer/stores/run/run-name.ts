@@ -1,5 +1,6 @@
 import { defineStore } from 'pinia'
 import { computed } from 'vue'
+import { seenAfter } from '../../../contract/merged-texts.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { useRuns } from '../library/runs.ts'
 import { useRunTitle } from '../library/use-run-title.ts'
@@ -22,12 +23,13 @@ export const useRunName = defineStore('run-name', () => {
   })
   const title = computed(() => titleOf({ name: workbench.experiment.name, givenName: givenName.value }))
 
-  /** A blank name brings back that of the run's experiment. A preview is saved by it. */
-  async function rename(runId: string, name: string): Promise<void> {
-    await apiClient().request('runs.rename', runId, name)
-    replay.applyName(runId, name.trim() === '' ? undefined : name)
+  /** A blank name brings back that of the run's experiment. A preview is saved by it. `before` is the given name that the user saw. */
+  async function rename(runId: string, name: string, before = ''): Promise<void> {
+    const seen = seenAfter({ name: before })
+    const stored = await apiClient().request('runs.rename', runId, name, seen)
+    replay.applyName(runId, stored === '' ? undefined : stored)
     if (runs.isLoaded) void runs.load()
   }
 
-  return { title, rename }
+  return { givenName, title, rename }
 })

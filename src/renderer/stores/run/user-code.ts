@@ -11,6 +11,7 @@ import { useStoredForm } from '../../kit/use-stored-form.ts'
 import { useNotices } from '../ui/notices.ts'
 import { useWorkbench } from './workbench.ts'
 import type { CodeOutcome } from '../library/code-outcome.ts'
+import { textWriter } from '../host/text-writer.ts'
 import { useQuery } from '../host/use-query.ts'
 
 export const useUserCode = defineStore('user-code', () => {
@@ -66,13 +67,23 @@ export const useUserCode = defineStore('user-code', () => {
     prefersUserCode.value && draft.value !== null ? null : embeddedCode.value,
   )
 
-  async function store(latest: CodeDraft): Promise<void> {
-    storageProblem.value = await apiClient()
-      .request('code.setDraft', latest)
-      .then(
-        () => null,
-        (error: Error) => error.message,
-      )
+  const writer = textWriter({
+    label: 'unsaved.code',
+    stored: { source: '' },
+    async request({ source }, seen) {
+      const stored = await apiClient().request('code.setDraft', { ...draft.value!, source }, seen)
+      if (stored.source !== source) draft.value = { ...draft.value!, earlier: stored.earlier }
+      return { source: stored.source }
+    },
+    typed: () => ({ source: draft.value!.source }),
+    show: change,
+  })
+
+  async function store({ source }: CodeDraft): Promise<void> {
+    storageProblem.value = await writer.write({ source }).then(
+      () => null,
+      (error: Error) => error.message,
+    )
   }
   const saveDraft = latestOnly(store)
   // The latest edit may still be waiting for an earlier one.
@@ -100,6 +111,7 @@ export const useUserCode = defineStore('user-code', () => {
     const stored = await apiClient().request('code.getDraft')
     if (stored.problem !== null) notices.showError(localize(stored.problem))
     draft.value = stored.draft
+    writer.onRead({ source: stored.draft?.source ?? '' })
     const path = stored.draft?.watched ?? null
     if (path !== null) await apiClient().request('code.watch', path).then(applyWatchedFile, notices.showError)
   }

@@ -1,10 +1,11 @@
 /** The progress file and its copy repair each other. */
-import { existsSync, readFileSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, readFileSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { beforeEach, expect, test, vi } from 'vitest'
 import { studentSetting } from '../../../../src/contract/api.ts'
 import { freeTextLengthMax } from '../../../../src/contract/lab.ts'
+import { seenAfter } from '../../../../src/contract/merged-texts.ts'
 import type { Lab } from '../../../../src/core/lab/lab.ts'
 import { isDrawn } from '../../../../src/core/lab/display/illustration.ts'
 import { progressTotal } from '../../../../src/core/lab/grading/progress-score.ts'
@@ -43,7 +44,12 @@ beforeEach(() => {
   return () => warn.mockRestore()
 })
 
-const start = () => new LabProgressStore(join(data, file))
+function start(): LabProgressStore {
+  const store: LabProgressStore = new LabProgressStore(join(data, file), (problem) =>
+    store.problems.push(problem),
+  )
+  return store
+}
 const write = (store: LabProgressStore, lab: Lab, text: string) =>
   store.answer(lab, freeTextOf(lab), text, true)
 const choose = (store: LabProgressStore, lab: Lab) =>
@@ -132,12 +138,55 @@ test('without the order of the writes, the higher counts of attempts tell the la
   expect(namedContentOf(store)).toContain('"The"')
 })
 
-test('if nothing tells the later one, the file wins, and a message names the copy', () => {
+test('if nothing tells the later one, the longer text stands for both, and a message names the other', () => {
   putBackEarlier(file, { passesQuestion: false })
   forgetOrder()
   const store = start()
-  expect(Object.values(answersIn(store, second))).toContain('The')
-  expect(namedContentOf(store)).toContain('The whole essay.')
+  expect(Object.values(answersIn(store, second))).toContain('The whole essay.')
+  expect(namedContentOf(store)).toContain('"The"')
+})
+
+/** Another computer takes the folder as it is now. `deliver` brings its files back, as a sync tool does. */
+function otherComputer() {
+  const folder = scratchFolder()
+  cpSync(data, folder, { recursive: true })
+  const deliver = (names = [file, copy]): void => {
+    for (const name of names) if (existsSync(join(folder, name))) cpSync(join(folder, name), join(data, name))
+  }
+  return { store: new LabProgressStore(join(folder, file)), deliver }
+}
+
+test.each([[[file, copy]], [[file]], [[copy]]])(
+  'later work that arrives in %j while the app is open is continued',
+  (names) => {
+    const school = start()
+    write(school, first, 'A draft.')
+    const home = otherComputer()
+    write(home.store, first, 'Written at home.')
+    home.deliver(names)
+    choose(school, second)
+    for (const store of [school, start()]) {
+      expect(Object.values(answersIn(store, first))).toEqual(['Written at home.'])
+      expect(store.of(second.id).passed).toHaveLength(1)
+    }
+  },
+)
+
+test('work that arrives is merged with the work that it has not seen, and an answer has both texts', () => {
+  const school = start()
+  write(school, first, 'A draft.')
+  const home = otherComputer()
+  write(home.store, first, 'Written at home.')
+  home.store.checkedRuns.reveal({ lab: 'a', step: 'b' })
+  write(school, first, 'Written at school.')
+  choose(school, second)
+  home.deliver()
+  school.refresh()
+  const store = start()
+  expect(Object.values(answersIn(store, first))).toEqual([
+    'Written at home.\n\n=======\n\nWritten at school.',
+  ])
+  expect([store.of(second.id).passed.length, store.isRevealed('a', 'b')]).toEqual([1, true])
 })
 
 test.each([file, copy])('an erased answer stays erased if an earlier %s is put back', (name) => {
@@ -353,4 +402,68 @@ test('after any saves, restarts, new names and one file that is damaged or put b
     }
   })
   await fc.assert(property, { seed: 1, numRuns: breadth(40, 1_000) })
+})
+
+test('with two tabs, another computer and mishaps, each saved text stays until a writer that has seen it replaces it', () => {
+  const place = { lab: fc.constantFrom(...labs), tab: fc.nat(1) }
+  const names = fc.constantFrom([file], [copy], [file, copy])
+  const action = fc.oneof(
+    {
+      weight: 5,
+      arbitrary: fc.record({ kind: fc.constant('type'), ...place, isLong: fc.nat(5).map((n) => n === 0) }),
+    },
+    { weight: 2, arbitrary: fc.record({ kind: fc.constant('reload'), ...place }) },
+    { weight: 3, arbitrary: fc.record({ kind: fc.constant('type at home'), lab: place.lab }) },
+    { weight: 3, arbitrary: fc.record({ kind: fc.constant('deliver'), names }) },
+    { weight: 1, arbitrary: fc.record({ kind: fc.constant('take home') }) },
+    { weight: 1, arbitrary: fc.record({ kind: fc.constant('restart') }) },
+    {
+      weight: 1,
+      arbitrary: fc.record({
+        kind: fc.constant('damage'),
+        name: fc.constantFrom(file, copy),
+        how: fc.constantFrom(...Object.values(damages)),
+      }),
+    },
+  )
+  const property = fc.property(fc.array(action, { minLength: 8, maxLength: 16 }), (actions) => {
+    data = scratchFolder()
+    // Each text has a mark of its own, and replaces all that its writer sees.
+    const marksIn = (text: string): string[] => text.match(/<\d+>/g) ?? []
+    const textIn = (store: LabProgressStore, lab: Lab) =>
+      String(answersIn(store, lab)[freeTextOf(lab).id] ?? '')
+    const [saved, replaced, shown] = [new Set<string>(), new Set<string>(), new Map<string, string>()]
+    let [store, home, savedAtHome, named] = [start(), otherComputer(), [] as string[], '']
+    for (const [index, next] of [...actions, { kind: 'restart' } as const].entries()) {
+      const mark = `<${index}>`
+      if (next.kind === 'type') {
+        const [key, text] = [`${next.tab} ${next.lab.id}`, mark.padEnd(next.isLong ? 6_000 : 0, '.')]
+        const before = shown.get(key) ?? ''
+        const isTooLong = text.length + textIn(store, next.lab).length > freeTextLengthMax - 20
+        const save = () => store.write(next.lab, freeTextOf(next.lab), text, seenAfter({ answer: before }))
+        if (isTooLong && before !== textIn(store, next.lab)) expect(save).toThrow('Nothing was changed')
+        else {
+          save()
+          saved.add(mark)
+          for (const old of marksIn(before)) replaced.add(old)
+          shown.set(key, textIn(store, next.lab))
+        }
+      } else if (next.kind === 'reload') shown.set(`${next.tab} ${next.lab.id}`, textIn(store, next.lab))
+      else if (next.kind === 'type at home') {
+        for (const old of marksIn(textIn(home.store, next.lab))) replaced.add(old)
+        write(home.store, next.lab, mark.padEnd(index % 3 === 0 ? 6_000 : 0, '.'))
+        savedAtHome.push(mark)
+      } else if (next.kind === 'deliver') {
+        home.deliver(next.names)
+        for (const one of savedAtHome) saved.add(one)
+      } else if (next.kind === 'take home') [home, savedAtHome] = [otherComputer(), []]
+      else if (next.kind === 'restart') store = start()
+      else if ([file, copy].every((name) => existsSync(join(data, name)))) next.how(join(data, next.name))
+      store.refresh()
+      named += namedContentOf(store)
+      const kept = marksIn(labs.map((lab) => textIn(store, lab)).join() + named)
+      expect(kept).toEqual(expect.arrayContaining([...saved].filter((one) => !replaced.has(one))))
+    }
+  })
+  fc.assert(property, { seed: 1, numRuns: breadth(40, 1_000) })
 })

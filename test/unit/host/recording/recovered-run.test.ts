@@ -9,7 +9,7 @@ import { findUnfinishedRuns } from '../../../../src/host/recording/unfinished-ru
 import {
   dropExtras,
   openRunFile,
-  readExperiment,
+  readRunFile,
   RunFileWriter,
   writeRunFile,
 } from '../../../../src/host/recording/run-file.ts'
@@ -173,7 +173,7 @@ describe('the name of a recovered run', () => {
       const experiment = { ...run.experiment, name: `${stem} (recovered)` }
       const path = join(folders.runs, `${run.id}.faultline`)
       writeRunFile(path, { ...run, experiment, fingerprint, appVersion: '0.8.0+b299d919' })
-      expect([library.list()[0]?.name, readExperiment(path).name]).toEqual([name, name])
+      expect([library.list()[0]?.name, readRunFile(path).experiment.name]).toEqual([name, name])
       expect(labelsOf(run.id).includes('recovered')).toBe(fingerprint === 'interrupted')
     },
   )

@@ -219,7 +219,7 @@ test("a verdict's counterexample includes its operations and events", () => {
   const indices = [0, 7, history.length - 1]
   const witness = { ...run.verdicts[0]!.witness, operations: indices, events: [3, 500] }
   const checkedRun = { ...run, id: 'checked', verdicts: [{ ...run.verdicts[0]!, check: 'mine', witness }] }
-  writeRunFile(join(runs, 'judged.faultline'), checkedRun)
+  writeRunFile(join(runs, 'checked.faultline'), checkedRun)
   expect(library.counterexample('checked', 'mine')).toEqual({
     operations: indices.map((index) => history[index]),
     events: [run.events[2], run.events[499]],
@@ -238,9 +238,9 @@ test('a deleted run can be restored until the trash is emptied', () => {
 })
 
 test("a run's id is its file name, regardless of the id inside", () => {
-  copyFileSync(join(runs, `${run.id}.faultline`), join(runs, 'from a friend.faultline'))
-  expect(library.list().map(({ id }) => id)).toContain('from a friend')
-  expect(library.open('from a friend').summary).toMatchObject({ id: 'from a friend', name: 'A sample' })
+  copyFileSync(join(runs, `${run.id}.faultline`), join(runs, 'from-a-friend.faultline'))
+  expect(library.list().map(({ id }) => id)).toContain('from-a-friend')
+  expect(library.open('from-a-friend').summary).toMatchObject({ id: 'from-a-friend', name: 'A sample' })
 })
 
 test('an unreadable file is listed as such and can be deleted without affecting other runs', () => {

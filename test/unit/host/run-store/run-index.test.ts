@@ -15,7 +15,7 @@ test.each([
   const index = new RunIndex(scratchFolder(), open)
   index.entry('a', path, [])
   if (isChanged) utimesSync(path, 1_000, 1_000)
-  const renew = index.keep('a', path)
+  const renew = index.keep('a', path, 'b')
   utimesSync(path, 2_000, 2_000)
   renew()
   index.entry('a', path, [])

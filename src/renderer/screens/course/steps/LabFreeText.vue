@@ -1,41 +1,23 @@
 <script setup lang="ts">
-import { computed, onBeforeUnmount, ref } from 'vue'
-import { freeTextLengthMax } from '../../../../contract/lab.ts'
+import { computed } from 'vue'
+import { freeTextLengthMax, type LabProgress } from '../../../../contract/lab.ts'
 import type { FreeTextStep } from '../../../../core/lab/lab.ts'
 import { currentLanguage, t } from '../../../kit/text/text.ts'
-import { useAutosave } from '../../../kit/use-autosave.ts'
-import { useNotices } from '../../../stores/ui/notices.ts'
 import { useLabs } from '../../../stores/library/labs.ts'
 import Prose from '../../../kit/prose/Prose.vue'
+import { useLabText } from './use-lab-text.ts'
 
 /** A question that the student answers in their own words. The text is saved while it is typed, and a blank one is no answer. */
 const { lab, step } = defineProps<{ lab: string; step: FreeTextStep }>()
 const labs = useLabs()
-const notices = useNotices()
 
-const saved = computed(() => String(labs.progress.answers[step.id]?.last ?? ''))
-const text = ref(saved.value)
-let isEdited = false
-
-async function save(): Promise<void> {
-  if (!isEdited) return
-  isEdited = false
-  try {
-    await labs.answer(lab, step.id, text.value)
-  } catch (error) {
-    isEdited = true
-    notices.showError(error)
-  }
-}
-
-const autosave = useAutosave(save)
-
-function onInput(): void {
-  isEdited = true
-  autosave.onEdit()
-}
-
-onBeforeUnmount(save)
+const answerIn = ({ answers }: LabProgress): string => String(answers[step.id]?.last ?? '')
+const saved = computed(() => answerIn(labs.progress))
+const { text, save } = useLabText(
+  'answer',
+  () => saved.value,
+  async (answer, seen) => answerIn(await labs.saveText('labs.answer', lab, step.id, answer, seen)),
+)
 </script>
 
 <template>
@@ -48,7 +30,6 @@ onBeforeUnmount(save)
       :maxlength="freeTextLengthMax"
       :aria-label="t('step.free-text')"
       :placeholder="t('grading.writeSentences')"
-      @input="onInput"
       @blur="save"
     />
     <button class="button" type="submit">{{ t('grading.saveAnswer') }}</button>
