@@ -72,6 +72,8 @@ export interface NodeView {
   readonly suspects?: readonly Suspicion[]
   /** The locks that this node believes it holds. */
   readonly locks?: readonly HeldLock[]
+  /** The workers that hold a lock according to this node of a lock service. */
+  readonly grantees?: readonly NodeId[]
   /** Added for display, if the protocol has one. Read it through `faceOf`. */
   readonly face?: NodeFace
 }

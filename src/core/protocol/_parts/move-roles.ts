@@ -54,20 +54,15 @@ export function currentRoles(info: RoleInfo, cluster: ViewedCluster): Map<NodeId
 }
 
 /**
- * The special role of a lock service. A worker holds a lock if it believes so, or if the fact with this label of the
- * service's leader names it: the grant may still be in flight.
+ * The special role of a lock service. A worker holds a lock if it believes so, or if the service's leader has granted it one:
+ * the grant may still be in flight.
  */
-export function lockHolders(label: string): NonNullable<ProtocolInfo['specialRole']> {
-  return {
-    role: 'holder',
-    nodes({ nodes }, viewOf) {
-      const facts = nodes.flatMap((node) => (viewOf(node)?.leads === true ? viewOf(node)!.facts : []))
-      const granted = facts.flatMap(
-        (fact) => (fact.label === label && fact.value.match(/(?<=: )n\d+/g)) || [],
-      )
-      return nodes.filter((node) => granted.includes(node) || (viewOf(node)?.locks ?? []).length > 0)
-    },
-  }
+export const lockHolders: NonNullable<ProtocolInfo['specialRole']> = {
+  role: 'holder',
+  nodes({ nodes }, viewOf) {
+    const granted = nodes.flatMap((node) => (viewOf(node)?.leads === true && viewOf(node)!.grantees) || [])
+    return nodes.filter((node) => granted.includes(node) || (viewOf(node)?.locks ?? []).length > 0)
+  },
 }
 
 function moveRoleOf({ moveRole, isBackup }: RoleDeclaration, info: RoleInfo): MoveRole | null {

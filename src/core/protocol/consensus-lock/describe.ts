@@ -54,6 +54,8 @@ function describeReplica(node: ReplicaNode): NodeView {
     role: `consensus-lock.role.${leads ? 'lockLeader' : 'lockReplica'}`,
     shape: leads ? 'leader' : inner.shape === 'leader' ? 'candidate' : inner.shape,
     leads,
+    // A session's id begins with that of its worker.
+    grantees: [...holders.values()].map(({ session }) => session.split('/')[0]!),
     facts: [
       fact('term', inner.epoch),
       fact('clock', clockMs),

@@ -110,7 +110,7 @@ export const consensusLockInfo: ProtocolInfo = {
     { id: 'tokenRejected', when: { kind: 'fenced' } },
     { id: 'leaderTakesOver', shared: 'takeover', when: { kind: 'tookOver' } },
   ],
-  specialRole: lockHolders('consensus-lock.fact.holders'),
+  specialRole: lockHolders,
   workloads: ['counter'],
   sessions: false,
   // An increment whose reply was lost may still be in progress, so the final reads wait.

@@ -27,8 +27,9 @@ function describeStore(node: Store, nowUs: number): NodeView {
     leads: !isReplica,
     leader: node.layout.store,
     progress: { decided: held.length, length: leases.length },
+    grantees: held.map(([, { owner }]) => workerOf(owner!)),
     facts: [
-      fact('held', held.map(([lock, { owner }]) => `${lock}: ${owner!.split('.')[0]}`).join(', ')),
+      fact('held', held.map(([lock, { owner }]) => `${lock}: ${workerOf(owner!)}`).join(', ')),
       fact('tokens', leases.map(([lock, { token }]) => `${lock}: ${token}`).join(', ')),
       fact('waiting', [...node.waiters].map(([lock, all]) => `${lock}: ${all.length}`).join(', ')),
       fact('requests', String(node.requests)),
@@ -40,6 +41,11 @@ function describeStore(node: Store, nowUs: number): NodeView {
       status: held.some(([name]) => name === lock) ? 'applied' : 'decided',
     })),
   }
+}
+
+/** An owner's id begins with that of its worker. */
+function workerOf(owner: string): string {
+  return owner.split('.')[0]!
 }
 
 function describeResource(node: Resource): NodeView {

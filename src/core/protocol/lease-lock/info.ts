@@ -116,7 +116,7 @@ export const leaseLockInfo: ProtocolInfo = {
     { id: 'lockFreed', when: { kind: 'freed' } },
     { id: 'tokenRejected', when: { kind: 'fenced' } },
   ],
-  specialRole: lockHolders('lease-lock.fact.held'),
+  specialRole: lockHolders,
   workloads: ['counter'],
   sessions: false,
   // Two stores can issue the same token, which fencing cannot detect.
