@@ -12,7 +12,9 @@ import { scheduleLengthMax, type InterventionAction } from '../core/model/interv
 import { protocolInfoOf } from '../core/protocol/protocol-info-of.ts'
 import { prefixed, problemAt, textFor } from '../core/text/catalogue-text.ts'
 import type { Fault } from '../core/model/fault.ts'
-import { hasMeaning } from '../core/model/meaning.ts'
+import { moveProblem } from '../core/experiment/validation/experiment-problem.ts'
+import { meaningProblem } from '../core/experiment/validation/meaning-problem.ts'
+import { hasMeaning, isFaultMove, type ScheduledMove } from '../core/model/meaning.ts'
 
 /** Refuses a manual intervention that does not fit the run in progress. */
 export function checkIntervention(
@@ -35,6 +37,17 @@ export function checkFault(fault: Fault, { faults }: Experiment): void {
   checkRoom(faults)
   if (hasMeaning(fault) || fault.momentNode !== undefined)
     throw new UserError(problemAt('fault', textFor('experiment.meaning.notByHand')))
+}
+
+/** Refuses a script of the user's that does not fit the run in progress. */
+export function checkScript(moves: readonly ScheduledMove[], experiment: Experiment, nowUs: number): void {
+  checkRoom([...experiment.faults, ...moves.slice(1)])
+  for (const [index, move] of moves.entries()) {
+    if (!isFaultMove(move)) checkIntervention(move, experiment, nowUs)
+    const check = isFaultMove(move) ? moveProblem : meaningProblem
+    const problem = check({ ...move, order: index }, experiment, protocolInfoOf(experiment))
+    if (problem !== null) throw new UserError(prefixed(`moves[${index}].`, problem))
+  }
 }
 
 /** Refuses a move that would make the schedule too long for the run's file to open. */

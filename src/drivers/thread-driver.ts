@@ -38,6 +38,7 @@ export function threadDriver(
     step: () => call('step'),
     pauseWhen: (moment) => call('pauseWhen', moment),
     pauseAt: (atUs) => call('pauseAt', atUs),
+    play: (moves) => call('play', moves),
     setSpeed: (speed) => call('setSpeed', speed),
   }
   let isStopped = false

@@ -20,12 +20,9 @@ async function sandbox(app: App, protocol: string, driver: 'live' | 'simulated',
     user,
     button: app.getByTestId('textbook-move'),
     status: app.getByTestId('textbook-status'),
-    changedOptions: app.getByTestId('changed-options'),
     state: async () => (await app.host.request('session.get'))!.state,
   }
 }
-
-const pausesAt = (moment: string) => `Pause when: ${t(`moment.${moment}`)} · Traffic: Off`
 
 for (const driver of everyNth(2, ['simulated', 'live'] as const))
   test(`the textbook move blocks 2PC, keeps the user's "Pause when", and one Undo takes it back (${driver})`, async ({
@@ -74,41 +71,21 @@ test('one Undo takes back a textbook move of a fault and two requests', async ({
   await expect(user.notices).toContainText(t('bench.noMove'))
 })
 
-test('a textbook move whose moment never comes says so, and Cancel, another moment or a fault ends its wait', async ({
+test('a textbook move whose moment never comes says so, and Cancel or a fault ends its wait', async ({
   app,
 }) => {
-  const { user, button, status, changedOptions } = await sandbox(app, 'two-phase-commit', 'simulated', false)
-  for (const [interrupt, left] of [
-    [() => button.click(), 'Traffic: Off'],
-    [() => user.setOption('steer.pauseWhen', 'yesVoteOnDisk'), pausesAt('yesVoteOnDisk')],
-    [() => user.chooseFromNodeMenu('n4', 'faults.crash'), pausesAt('yesVoteOnDisk')],
-  ] as const) {
+  const { user, button, status, state } = await sandbox(app, 'two-phase-commit', 'simulated', false)
+  for (const interrupt of [() => button.click(), () => user.chooseFromNodeMenu('n4', 'faults.crash')]) {
     await button.click()
     await expect(status).toHaveText(
       'Waiting until a decision is on disk. The traffic is off, so send a write.',
     )
-    await expect(changedOptions).toHaveText(pausesAt('decisionOnDisk'))
     await interrupt()
     await expect(status).toHaveCount(0)
-    await expect(changedOptions).toHaveText(left)
+    await app.until(async () => expect((await state()).awaitedMoment).toBeNull())
   }
   await expect(user.crashedNodes).toHaveCount(1)
   await expect(button).toHaveCount(0)
-})
-
-test('a click right after Cancel starts the textbook move again', async ({ app }) => {
-  const { button, status, changedOptions } = await sandbox(app, 'two-phase-commit', 'simulated', false)
-  await button.click()
-  await expect(changedOptions).toHaveText(pausesAt('decisionOnDisk'))
-  app.hold(({ channel }) => channel === 'session.pauseWhen')
-  await button.click()
-  await expect(status).toHaveCount(0)
-  await expect(changedOptions).toHaveText('Traffic: Off')
-  await button.click()
-  app.hold(() => false)
-  for (const call of app.held) call.release()
-  await expect(changedOptions).toHaveText(pausesAt('decisionOnDisk'))
-  await expect(status).toBeVisible()
 })
 
 test('Finish ends the wait of a textbook move without making it', async ({ app }) => {

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { experimentByMeaning } from '../../src/core/experiment/run-experiment.ts'
 import { sandboxOf, textbookCluster } from '../../src/core/experiment/sandbox.ts'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
+import type { MoveRow } from '../../src/core/trace/move-row.ts'
 import { runExperiment } from '../../src/host/run/run-experiment.ts'
 import { usePooledThreads } from '../pooled-threads.ts'
 import { ContinuingHost } from './branch/continuing-host.ts'
@@ -66,7 +67,7 @@ test('the moves of a live pause are recorded with its moment, and a continued ru
   const moment = { atMoment: 'decisionOnDisk', momentNode: 'n1', atMs: first!.atMs }
   expect([first, second, ...undone]).toMatchObject([
     { target: 'n1', roles: { n1: 'leader' }, ...moment },
-    { target: 'n3', roles: { n1: 'leader', n3: 'participant' }, ...moment },
+    { target: 'n3', roles: { n1: 'same', n3: 'participant' }, ...moment },
   ])
 })
 
@@ -105,6 +106,7 @@ test.each(everyNth(2, ['simulated', 'live'] as const))(
     await lab.continue(made.summary.id, { atUs: atUs + 1 })
     expect(experimentByMeaning(await finish()).faults[1]).toEqual({
       ...crash,
+      order: 1,
       target: 'n2',
       roles: { n2: 'participant' },
     })
@@ -121,3 +123,84 @@ test.each(everyNth(2, ['simulated', 'live'] as const))(
     expect((await finish()).experiment.faults[1]).toMatchObject({ target: 'n2' })
   },
 )
+
+/** The second fault has to wait for an election, which takes longer than the 50 ms until the later moves. */
+const ordered = {
+  ...textbookCluster('raft'),
+  name: 'Order',
+  nodes: 3,
+  durationSeconds: 1.2,
+  faults: [
+    { kind: 'partition', shape: 'isolate', target: 'n1', roles: { n1: 'leader' }, atMs: 1000, untilMs: 1080 },
+    { kind: 'pause', target: 'n2', roles: { n2: 'leader' }, atMs: 1020, untilMs: 1100 },
+  ],
+  deeds: [{ kind: 'traffic', ratePerSecond: 1, order: 1, atMs: 1050 }],
+} as const
+const kindsOf = (rows: readonly MoveRow[]) =>
+  rows.map((row) => (row.kind === 'heal' ? row.fault : row.action.kind))
+
+test('a live move that waits delays the later moves, the heals and the end', async () => {
+  const { record } = await runExperiment(ordered, { skipsBlame: true })
+  expect(kindsOf(record.moveRows)).toEqual(['partition', 'pause', 'traffic', 'f1', 'f2'])
+  const { faults, durationSeconds } = record.experiment
+  expect(faults[1]!.atMs).toBeGreaterThan(1200)
+  expect(1000 * durationSeconds).toBeGreaterThan(faults[1]!.atMs + 100)
+  expect(record.plannedSeconds).toBeUndefined()
+})
+
+test.each(['simulated', 'live'] as const)(
+  'a %s run that is continued while a move waits keeps the order',
+  async (driver) => {
+    const lab = await ContinuingHost.start()
+    const { api } = lab.host
+    const never = { kind: 'crash', target: 'n3', atMs: 1020, untilMs: null } as const
+    const { runId } = await api['session.start']({
+      ...ordered,
+      driver,
+      faults: [
+        ordered.faults[0],
+        { ...never, atMoment: 'leaderElected', momentNode: 'n1', roles: { n1: 'same' } },
+      ],
+    })
+    await frameWith(
+      lab.host,
+      ({ state }) => state.experiment.faults[0]!.roles === undefined && state.nowUs > 1_300_000,
+    )
+    await api['session.pause']()
+    const { state: paused } = await frameWith(lab.host, ({ state }) => state.phase === 'paused')
+    const continued = await lab.continue(runId, { atUs: paused.nowUs - 1000 })
+    await api['session.resume']()
+    await frameWith(
+      lab.host,
+      ({ state }) => state.runId === continued.runId && state.nowUs > paused.nowUs + 100_000,
+    )
+    const done = frameWith(lab.host, ({ state }) => state.phase === 'done')
+    await api['session.finish']()
+    await done
+    const { experiment, moveRows } = await api['runs.open'](continued.runId)
+    expect(kindsOf(moveRows)).toEqual(['partition'])
+    expect([experiment.faults[1]!.missed, experiment.deeds![0]!.missed]).toMatchObject([
+      { reason: 'end' },
+      { reason: 'end' },
+    ])
+  },
+)
+
+test('a script that names an unknown node or moment is refused as a whole', async () => {
+  const { host } = await ContinuingHost.start()
+  await host.api['session.start']({ ...sandboxOf(cluster), driver: 'simulated' })
+  await frameWith(host, ({ state }) => state.phase === 'running')
+  const crash = { kind: 'crash', target: 'n1', atMs: 0 }
+  await expect(
+    host.request('session.play', [
+      [
+        { ...crash, untilMs: null },
+        { ...crash, untilMs: null, target: 'n9' },
+      ],
+    ]),
+  ).rejects.toThrow(/moves\[1\]\.target/)
+  await expect(host.request('session.play', [[{ ...crash, untilMs: null, atMoment: 'x' }]])).rejects.toThrow(
+    /moves\[0\]\.atMoment/,
+  )
+  expect((await host.api['session.get']())!.state.activeFaults).toHaveLength(1)
+})

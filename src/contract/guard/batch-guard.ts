@@ -74,7 +74,11 @@ const seedResult = record({
       guarantee: v.nullable(choice(['none', 'beyond', 'no-data', 'guaranteed'])),
       schedule: v.nullable(text(100)),
       inertFaults: count,
-      missedMoves: v.exactOptional(v.array(record({ kind: text(100), reason: choice(missReasons) }))),
+      missedMoves: v.exactOptional(
+        v.array(
+          record({ kind: text(100), reason: choice(missReasons), name: v.exactOptional(catalogueTextGuard) }),
+        ),
+      ),
       ineffective: v.exactOptional(v.array(record({ kind: text(100), atMs: amount }))),
       leaderCuts: v.exactOptional(amount),
       finalOutageMs: v.exactOptional(amount),

@@ -40,7 +40,7 @@ const injectedFault: v.GenericSchema<unknown, Fault> = v.pipe(
 )
 
 /** Only a fault has an end. */
-const faultOrIntervention = v.lazy((move) =>
+export const faultOrIntervention = v.lazy((move) =>
   isObject(move) && 'untilMs' in move ? faultGuard : interventionGuard,
 )
 

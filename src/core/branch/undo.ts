@@ -14,6 +14,7 @@ import { withExplicitFaults } from '../experiment/all-faults.ts'
 import { type Experiment, driverCapabilities } from '../experiment/experiment.ts'
 import type { Fault } from '../model/fault.ts'
 import { addedNodesOf, initialNodesOf } from '../model/intervention.ts'
+import type { ScheduledMove } from '../model/meaning.ts'
 import { eventPositionOf, receiverOf, rowsOfEntries, type MoveRow } from '../trace/move-row.ts'
 import { type RunMoment, driverAt, isBefore } from '../replay/segment.ts'
 import { type BranchDifference, type RunParent, segmentsOf } from './branch.ts'
@@ -115,15 +116,21 @@ export function withoutLaterMoves(
   moment: RunMoment,
 ): Experiment {
   const explicit = withExplicitFaults(experiment)
-  const { deeds = [] } = explicit
+  const deeds = (explicit.deeds ?? []).map(dueAgain)
   const undone = new Set<MoveRow | undefined>(
     rows.filter((row) => row.isManual && !isMadeBefore(row, moment)),
   )
-  const faults = faultsWithout(undone, explicit.faults, rows)
+  const faults = faultsWithout(undone, explicit.faults.map(dueAgain), rows)
   const interventionRows = rowsOfEntries(deeds, rows)
   const kept = deeds.filter((_, i) => !undone.has(interventionRows[i]))
   const nodes = initialNodesOf(explicit).length + addedNodesOf({ deeds: kept }).length
   return { ...explicit, nodes, faults, deeds: kept }
+}
+
+/** A move that only the end of its run has left out is still to come in a run that continues it. */
+function dueAgain<M extends ScheduledMove>(move: M): M {
+  const { missed, ...due } = move
+  return missed?.reason === 'end' ? (due as M) : move
 }
 
 /** A fault whose heal is undone gets back the end that it had before. */

@@ -2,10 +2,17 @@
 import { rollups } from 'd3-array'
 import type { AdaptedExperiment } from '../experiment/adapted-experiment.ts'
 import type { Experiment } from '../experiment/experiment.ts'
-import { findFaultKind } from '../fault/kinds/index.ts'
-import { hasMeaning, waitsWith, type MissedMove, type ScheduledMove } from '../model/meaning.ts'
+import {
+  hasMeaning,
+  namesIn,
+  waitsWith,
+  withoutMeaning,
+  type MissedMove,
+  type ScheduledMove,
+} from '../model/meaning.ts'
 import type { WorkloadId } from '../model/operation.ts'
 import { linkConditions } from '../moves/links.ts'
+import { leftOutMoves, missedList, scheduledMoveName } from '../narrative/missed-moves.ts'
 import { faultByRole } from '../narrative/move-by-role.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
@@ -17,6 +24,8 @@ export interface RowSetup {
   readonly workload: WorkloadId
   /** The name of each fault, without a capital: `crash of the coordinator, when a decision is on disk`. */
   readonly hits: readonly CatalogueText[]
+  /** The indexes of the hits whose nodes the notes name. */
+  readonly notedHits?: readonly number[]
   /** Sentences about what could not be repeated as it was. */
   readonly notes: readonly CatalogueText[]
   /** The sentence that says why the row has no part in the headline; null if it has. */
@@ -26,14 +35,17 @@ export interface RowSetup {
 /** If a larger share of a row's runs miss a fault, its figures mix two experiments. */
 const missedShareMax = 0.1
 
-export function rowSetupOf({ experiment, notes, exclusion }: AdaptedExperiment): RowSetup {
+export function rowSetupOf({ experiment, notes, notedNodes, exclusion }: AdaptedExperiment): RowSetup {
   const { nodes, workload, faults, deeds = [] } = experiment
   const conditions = linkConditions(experiment)
   const info = protocolInfoOf(experiment)
-  const hits = faults.flatMap((fault) =>
-    conditions.includes(fault) ? [] : faultByRole(fault, info, [...faults, ...deeds]),
-  )
-  return { nodes, clients: workload.clients, workload: workload.kind, hits, notes, exclusion }
+  const made = faults.filter((fault) => !conditions.includes(fault))
+  const hits = made.map((fault) => faultByRole(fault, info, [...faults, ...deeds]))
+  const notedHits = made.flatMap((fault, i) => {
+    const names = namesIn(withoutMeaning(fault)).filter((name) => fault.roles?.[name] === undefined)
+    return names.length > 0 && names.every((name) => notedNodes.includes(name)) ? i : []
+  })
+  return { nodes, clients: workload.clients, workload: workload.kind, hits, notedHits, notes, exclusion }
 }
 
 /** `4 nodes, 2 clients, transfers`. */
@@ -64,34 +76,38 @@ export function missedMoves(experiment: Experiment, rows: readonly MoveRow[]): M
     return Object.keys(move.roles ?? {}).every((name) => name === move.momentNode) ? 'moment' : 'either'
   }
   const unmade = [...faults, ...deeds].filter(
-    (move) => hasMeaning(move) && move.atMs < 1000 * durationSeconds,
+    (move) => hasMeaning(move) && move.missed === undefined && move.atMs < 1000 * durationSeconds,
   )
   return [
+    ...leftOutMoves(experiment),
     ...unmade.map((move): MissedMove => ({ kind: move.kind, reason: reasonOf(move) })),
     ...rows.flatMap(({ planned, outcome }): MissedMove | [] =>
-      planned !== undefined && outcome.kind === 'no-effect' ? { kind: planned.kind, reason: 'effect' } : [],
+      planned !== undefined && outcome.kind === 'no-effect'
+        ? { kind: planned.kind, reason: 'effect', name: scheduledMoveName(planned, experiment) }
+        : [],
     ),
   ]
 }
 
 /** Adds what the row's runs have missed. `runs` has the missed moves of each. */
 export function withMissedMoves(setup: RowSetup, runs: readonly (readonly MissedMove[])[]): RowSetup {
-  const misses = runs.flatMap((missed, run) =>
-    missed.map(({ kind, reason }) => ({
-      run,
-      reason,
-      subject: findFaultKind(kind) ? 'fault' : kind === 'ask' ? 'request' : 'move',
-    })),
-  )
+  const misses = runs.flatMap((missed, run) => missed.map((move) => ({ ...move, run })))
+  // A request of a script has held up the later moves, so that the faults were longer.
+  const isHarmless = ({ kind, name, reason }: MissedMove): boolean =>
+    kind === 'ask' && (name === undefined || reason === 'effect')
   const found = rollups(
     misses,
     (group) => {
-      const { reason, subject } = group[0]!
+      const { reason } = group[0]!
       const count = new Set(group.map(({ run }) => run)).size
-      const excludes = subject !== 'request' && count > missedShareMax * runs.length
-      return { excludes, text: textFor(`repeat.missed.${reason}`, { subject, count, runs: runs.length }) }
+      const values = { moves: missedList(group), count, runs: runs.length }
+      const text =
+        reason === 'effect'
+          ? textFor('repeat.missed.effect', values)
+          : textFor('repeat.missed', { ...values, reason: textFor(`repeat.missed.${reason}`) })
+      return { excludes: !isHarmless(group[0]!) && count > missedShareMax * runs.length, text }
     },
-    ({ reason, subject }) => `${reason} ${subject}`,
+    (move) => `${move.reason} ${isHarmless(move)}`,
   ).map(([, one]) => one)
   const exclusion = setup.exclusion ?? found.find(({ excludes }) => excludes)?.text ?? null
   return {

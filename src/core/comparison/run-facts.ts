@@ -28,7 +28,7 @@ export function runFacts(
   // Runs that were given the same roles and moments differ in their names and times.
   const planned = experimentByMeaning({ experiment, moveRows: rows })
   const scheduleOf = (moves: readonly ScheduledMove[]): unknown =>
-    moves.map((move) => (hasMeaning(move) ? [move.kind, move.atMs] : move))
+    moves.map((move) => (hasMeaning(move) ? [move.kind, move.order ?? move.atMs] : move))
   // A slow link that carried no message has spared the run nothing.
   const links = linkIdsAmong(linkConditions(experiment), measures.faults)
   const inert = measures.faults.filter((report) => report.inert === true && !links.has(report.fault))

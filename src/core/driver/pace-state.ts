@@ -8,6 +8,8 @@ export interface PaceState {
   readonly sleptUs?: number
   /** The id of the protocol's key moment at which the run pauses by itself. */
   readonly pauseWhen?: string | null
+  /** The key moment that the user's script waits for. */
+  readonly awaitedMoment?: string | null
   /** The node that has reached a key moment, while the run is paused there. */
   readonly pausedAt?: { readonly node: NodeId; readonly moment: string } | null
 }

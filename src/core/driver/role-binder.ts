@@ -4,14 +4,12 @@
  */
 import type { ActiveFaultData } from '../fault/kinds/fault-definition.ts'
 import { roleSelectors, type Fault } from '../model/fault.ts'
-import type { NodeId } from '../model/identity.ts'
+import { nodeIds, type NodeId } from '../model/identity.ts'
 import {
-  hasMeaning,
   isFaultMove,
   namesIn,
   restIndexOf,
   startingAt,
-  waitsWith,
   withNames,
   withoutMeaning,
   type MoveRole,
@@ -26,10 +24,6 @@ import {
 } from '../protocol/_parts/move-roles.ts'
 import type { Injection } from '../trace/injection.ts'
 import type { MoveOrigin, MoveRow, RecordedMeaning } from '../trace/move-row.ts'
-
-/** A move waits this long for its roles to be filled, as during an election, and is then left out. */
-export const roleWaitUsMax = 1_000_000
-export const rolePollUs = 5_000
 
 /**
  * A pause at a key moment that `node` has reached. The user has waited for it since `fromUs`: since choosing it, or since
@@ -49,18 +43,6 @@ export interface BoundMove {
 
 export interface RunningCluster extends ViewedCluster {
   readonly faults: ReadonlyMap<string, ActiveFaultData>
-}
-
-/** The moves with a meaning, in groups that begin together. A run that continues another at `nowUs` omits those that have given up. */
-export function waitingGroups(moves: readonly ScheduledMove[], nowUs: number): ScheduledMove[][] {
-  const groups: ScheduledMove[][] = []
-  for (const move of moves.filter(hasMeaning)) {
-    if (move.atMoment === undefined && 1000 * move.atMs + roleWaitUsMax < nowUs) continue
-    const group = move.atMoment === undefined ? undefined : groups.find(([first]) => waitsWith(first!, move))
-    if (group === undefined) groups.push([move])
-    else group.push(move)
-  }
-  return groups
 }
 
 export class RoleBinder {
@@ -129,10 +111,17 @@ export class RoleBinder {
       ...(momentNode !== undefined && { momentNode: nodeOf(momentNode) }),
       fromMs,
     }
-    return group.map((planned) => ({
-      move: startingAt(withNames(withoutMeaning(planned), nodeOf), nowUs / 1000),
-      origin: { meaning, planned },
-    }))
+    return group.map((planned) => {
+      const { order: _, missed: __, ...plain } = withoutMeaning(planned)
+      return { move: startingAt(withNames(plain, nodeOf), nowUs / 1000), origin: { meaning, planned } }
+    })
+  }
+
+  /** Whether the move needs a node whose addition was left out, or adds one that is there. */
+  lacksNode(move: ScheduledMove): boolean {
+    const { nodes } = this.#cluster()
+    if (move.kind === 'addNode') return move.node !== nodeIds(nodes.length + 1).at(-1)
+    return namesIn(move).some((name) => move.roles?.[name] === undefined && !nodes.includes(name))
   }
 
   #choose(

@@ -37,6 +37,8 @@ export interface RunSetup extends Placement {
   readonly liveness?: LivenessRules | undefined
   /** The scheduled interventions. */
   readonly deeds?: readonly Intervention[]
+  /** Every move with roles or a moment waits alone, as in formats up to 6. See `Meaning.order`. */
+  readonly movesWaitAlone?: boolean | undefined
   /**
    * A snapshot to resume from; the run then continues with the later entries of the schedule. Node memory is used
    * without copying. If omitted, the run starts from the beginning.

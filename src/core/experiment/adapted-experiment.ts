@@ -36,6 +36,8 @@ export interface AdaptedExperiment {
   readonly experiment: Experiment
   /** How its moves differ from the original's. */
   readonly notes: readonly CatalogueText[]
+  /** The nodes that the notes name. */
+  readonly notedNodes: readonly NodeId[]
   /** Why it does not get the same faults; null if it does. */
   readonly exclusion: CatalogueText | null
   /** Those of its sentences that are about a move that it lacks. */
@@ -119,18 +121,14 @@ export function adaptedExperiment(
     byName,
     idleNodes(from, experiment),
   ].filter((reason) => reason !== null)
-  const notes = [
-    ...others,
-    ...sides,
-    ...growthTexts(experiment),
-    ...nameTexts(experiment, transfer),
-    ...leftOut.notes,
-  ]
+  const names = nameNotes(experiment, transfer)
+  const notes = [...others, ...sides, ...growthTexts(experiment), ...names.texts, ...leftOut.notes]
   const isRepeat = (note: CatalogueText, i: number): boolean =>
     [exclusion, ...notes.slice(0, i)].some((other) => JSON.stringify(other) === JSON.stringify(note))
   return {
     experiment,
     exclusion,
+    notedNodes: names.nodes,
     notes: notes.filter((note, i) => !isRepeat(note, i)),
     leftOut: [...leftOut.exclusions, ...leftOut.notes],
   }
@@ -289,11 +287,11 @@ function growthTexts(experiment: Experiment): CatalogueText[] {
   ]
 }
 
-/** The sentences about nodes that faults name without a role. */
-function nameTexts(
+/** The sentences about nodes that faults name without a role, and those nodes. */
+function nameNotes(
   experiment: Experiment,
   { info, unfilled, substitutes, leaderSubstitute }: Transfer,
-): CatalogueText[] {
+): { texts: CatalogueText[]; nodes: NodeId[] } {
   const conditions = linkConditions(experiment)
   const plain = experiment.faults
     .filter((fault) => !conditions.includes(fault))
@@ -310,7 +308,7 @@ function nameTexts(
     nodes: nodes.toSorted().join(', '),
     count: nodes.length,
   })
-  return [
+  const texts = [
     ...(unfilled.size > 0
       ? [textFor('repeat.noRole', { system: textFor(info.title), ...listed([...unfilled]) })]
       : []),
@@ -320,6 +318,7 @@ function nameTexts(
     ...[...substitutes].map(([name, node]) => textFor('repeat.substitute', { name, node })),
     ...(undecided.length > 0 ? [textFor('repeat.byName', listed(undecided))] : []),
   ]
+  return { texts, nodes: [...known, ...undecided, ...(leaderSubstitute ? [leaderSubstitute] : [])] }
 }
 
 /** Without a fault, a row would win without merit. Requests, settings and single messages only get a note. */

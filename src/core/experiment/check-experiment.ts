@@ -1,3 +1,4 @@
+import type { ScriptProgress } from '../driver/script.ts'
 import type { Baseline } from '../measure/meter.ts'
 import { verbatim } from '../text/catalogue-text.ts'
 import { noWitness, type Verdict } from '../model/verdict.ts'
@@ -37,6 +38,7 @@ export interface CheckedExperiment extends RunAssessment {
   readonly fingerprint: string
   /** The same run with the names and times that its moves have had. */
   readonly experiment: Experiment
+  readonly script?: ScriptProgress | undefined
   readonly moveRows: readonly MoveRow[]
 }
 
@@ -58,7 +60,13 @@ export function checkExperiment(
 ): CheckedExperiment {
   const checker = new RunChecker(experiment, baseline, protocol, charted)
   if (!measured) checker.skipMetrics()
-  const simulation = new Simulation({ ...runSetup(experiment, protocol), fingerprinted }, (event) => {
+  const setup = { ...runSetup(experiment, protocol), fingerprinted }
+  let { durationUs } = setup
+  const simulation: Simulation = new Simulation(setup, (event) => {
+    if (simulation.durationUs !== durationUs) {
+      durationUs = simulation.durationUs
+      checker.shorten({ ...experiment, durationSeconds: durationUs / 1_000_000 })
+    }
     checker.observe(event)
     onEvent?.(event)
   })
@@ -71,7 +79,9 @@ export function checkExperiment(
   }
   simulation.release()
   const moveRows = simulation.takeMoveRows()
-  const exact = hasUnresolvedMoves(experiment) ? exactExperiment(experiment, moveRows) : experiment
+  const exact = hasUnresolvedMoves(experiment)
+    ? exactExperiment(experiment, moveRows, simulation.scriptProgress)
+    : experiment
   if (exact !== experiment) checker.shorten(exact)
   const { verdicts, measures } = checker.assessment()
   return {
@@ -79,6 +89,7 @@ export function checkExperiment(
     measures,
     fingerprint: simulation.fingerprint,
     experiment: exact,
+    script: simulation.scriptProgress,
     moveRows,
   }
 }

@@ -1,12 +1,13 @@
 /**
  * Formats 2 to 6 only add fields, so such an experiment states the earliest one that has all it uses. Format 7 changes
- * meanings: a weight that a mix omits is 0, `decrees` defaults to `new`, `follower` is a replica, and a partition's
- * groups must hold every node. An earlier experiment keeps its format, and with it its hash, until it needs format 7.
+ * meanings: a weight that a mix omits is 0, `decrees` defaults to `new`, `follower` is a replica, a partition's groups
+ * must hold every node, and moves with roles or a moment keep their order.
+ * An earlier experiment keeps its format, and with it its hash, until it needs format 7.
  */
 import { namedTargets } from '../model/fault.ts'
 import { isOwnClient, type NodeId } from '../model/identity.ts'
 import { isOwnRequest, traitsOf, type InterventionAction } from '../model/intervention.ts'
-import { hasMeaning } from '../model/meaning.ts'
+import { hasMeaning, type ScheduledMove } from '../model/meaning.ts'
 import { possibleBackups, rolesIn } from '../protocol/_parts/roles.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
 import type { ExperimentFile } from './experiment-file.ts'
@@ -40,9 +41,12 @@ export function withFormat(experiment: Experiment): Experiment {
 /** The same experiment in the current format, with each earlier meaning written out. It gives the same trace. */
 export function inCurrentFormat(experiment: Experiment): Experiment {
   if (!hasEarlierMeanings(experiment)) return experiment
-  const { workload } = experiment
+  const { workload, faults, deeds } = experiment
+  const alone = <M extends ScheduledMove>(move: M): M => (hasMeaning(move) ? { order: null, ...move } : move)
   return {
     ...experiment,
+    faults: faults.map(alone),
+    ...(deeds && { deeds: deeds.map(alone) }),
     format: experimentFormat,
     workload: workload.kind === 'decree' ? { decrees: 'shared', ...workload } : workload,
     looseTargets: true,
@@ -68,6 +72,7 @@ export function asTemplate(preset: Experiment): Experiment {
 export function experimentFormatOf(file: ExperimentFile): Experiment['format'] {
   const { faults = [], deeds = [], storm, workload, system } = file
   if (!hasEarlierMeanings(file) || file.looseTargets !== undefined) return experimentFormat
+  if ([...faults, ...deeds].some(({ order }) => order !== undefined)) return experimentFormat
   if (faults.some(hasMeaning) || deeds.some(hasMeaning)) return 6
   if (workload?.opening !== undefined) return 5
   const steered = deeds.reduce((format, one) => Math.max(format, interventionFormatOf(one)), 1)

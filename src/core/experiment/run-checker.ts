@@ -45,14 +45,17 @@ export function runMeterOptions(
   baseline: Baseline = baselineOf(experiment, protocol),
 ): MeterOptions {
   const maelstrom = experiment.recording === 'full' ? maelstromSettings(experiment)?.workload : undefined
+  // Only the trace tells the home of a client whose request waits for a role.
+  const deeds = (experiment.deeds ?? []).filter(({ kind, roles }) => kind !== 'ask' || roles === undefined)
+  const placed = { ...experiment, deeds }
   return {
     ...meterOptions(experiment, baseline),
     consistency: consistencyOptions(experiment, protocol),
     upToDate: upToDateOptions(experiment, protocol),
     isTrafficOff: (experiment.workload.ratePerSecond ?? Infinity) <= idleRatePerSecond,
     isQuorumKnown: isQuorumKnown({ experiment, info: protocol }),
-    system: systemModelOf(experiment, protocol),
-    topology: topologyOf(nodeIdsOf(experiment), clientIds(experiment.workload.clients), experiment),
+    system: systemModelOf(placed, protocol),
+    topology: topologyOf(nodeIdsOf(experiment), clientIds(experiment.workload.clients), placed),
     ...(protocol.shardLeaders !== undefined && {
       shardLeaders: protocol.shardLeaders(completeConfig(protocol.configFields, experiment.config)),
     }),
@@ -177,7 +180,7 @@ export class RunChecker {
     return this.#traceMonitor.history
   }
 
-  /** Ends the workload earlier than planned. The new end must be after every event observed so far. */
+  /** Moves the end of the workload. Both ends must be after every event observed so far. */
   shorten(experiment: Experiment): void {
     this.amend(experiment, () => {
       assert(false, 'An event after the end of the workload has been measured as part of it.')
@@ -190,11 +193,10 @@ export class RunChecker {
    */
   amend(experiment: Experiment, trace: () => Iterable<TraceEvent>): void {
     if (experiment.nodes > this.#experiment.nodes) return this.#restart(experiment, trace())
-    const options = runMeterOptions(experiment, this.#protocol)
     const isAsPlanned = experiment.durationSeconds === this.#experiment.durationSeconds
     this.#experiment = experiment
-    if (isAsPlanned || this.#meter.workUntil(options.workUntilUs ?? Infinity)) return
-    this.#meter = createMeter(options)
+    if (isAsPlanned || this.#meter.workUntil(Math.round(experiment.durationSeconds * 1_000_000))) return
+    this.#meter = createMeter(runMeterOptions(experiment, this.#protocol))
     let remaining = this.#traceMonitor.length
     for (const event of trace()) {
       if (remaining-- === 0) return

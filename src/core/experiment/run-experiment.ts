@@ -3,6 +3,7 @@ import type { Fault } from '../model/fault.ts'
 import { nodeNamePattern, without, type NodeId } from '../model/identity.ts'
 import { addedNodesOf } from '../model/intervention.ts'
 import {
+  hasMeaning,
   isFaultMove,
   namesIn,
   restIndexOf,
@@ -13,9 +14,10 @@ import {
   type ScheduledMove,
 } from '../model/meaning.ts'
 import { rowsOfEntries, type MoveRow } from '../trace/move-row.ts'
-import { withFormat } from './experiment-format.ts'
+import { hasEarlierMeanings, inCurrentFormat, withFormat } from './experiment-format.ts'
 import { driverCapabilities, type Experiment } from './experiment.ts'
-import { endingAfterStart } from './run-schedule.ts'
+import { plannedScript, type MadeMove } from './planned-script.ts'
+import { isOpenEnded } from './sandbox.ts'
 import { plannedExperiment, type StoppableRun } from './stopped-run.ts'
 import { durationSecondsMax } from '../model/settings/run-length.ts'
 import { wasSandbox } from '../workload/workload.ts'
@@ -27,21 +29,32 @@ export interface RecordedMoves {
 }
 
 /**
- * Gives each move the meaning that its row has recorded. A run of a release up to 0.9.0 has none, so its moves keep their
- * names and times, and only the largest side of a partition by hand becomes the rest.
+ * Makes a script of the moves by hand, and gives each the meaning that its row has recorded. A run of a release up to 0.9.0
+ * has none, so its moves keep their names, and only the largest side of a partition by hand becomes the rest.
  */
 export function experimentByMeaning({ experiment, moveRows }: RecordedMoves): Experiment {
   const isMeant = ({ isManual, planned }: MoveRow): boolean => isManual || planned !== undefined
-  if (!moveRows.some(isMeant) || driverCapabilities[experiment.driver].needsLaunch) return experiment
   const entries = [...experiment.faults, ...(experiment.deeds ?? [])]
+  const hasMeanings = moveRows.some(isMeant) || entries.some(({ missed }) => missed !== undefined)
+  if (!hasMeanings || driverCapabilities[experiment.driver].needsLaunch) return experiment
   const rows = rowsOfEntries(entries, moveRows)
   const added = addedNodesOf(experiment)
-  const moves = entries.flatMap((entry, i) => {
-    const row = rows[i]
-    if (row?.isImplied === true) return []
-    return row !== undefined && isMeant(row) ? meantMove(entry, row, moveRows, added) : entry
+  const made = entries.flatMap((entry, i) => (rows[i]?.isImplied === true ? [] : { entry, row: rows[i] }))
+  const isScripted = ({ entry, row }: MadeMove): boolean =>
+    row === undefined
+      ? hasMeaning(entry) && entry.order !== null && !hasEarlierMeanings(experiment)
+      : row.isManual || row.meaning?.order !== undefined
+  const script = plannedScript(made.filter(isScripted), experiment.durationSeconds)
+  const current = script.moves.size === 0 ? experiment : inCurrentFormat(experiment)
+  const moves = made.map((one) => {
+    const { entry, row } = one
+    const planned = script.moves.get(one)
+    if (planned !== undefined) return row === undefined ? planned : meantMove(planned, row, added)
+    const alone = row?.planned === undefined ? entry : aloneMove(entry, row, added)
+    return hasMeaning(alone) && !hasEarlierMeanings(current) ? { ...alone, order: null } : alone
   })
-  return withMoves(experiment, moves)
+  const durationSeconds = isOpenEnded(experiment) ? experiment.durationSeconds : script.durationSeconds
+  return withMoves({ ...current, durationSeconds }, moves)
 }
 
 /**
@@ -55,15 +68,17 @@ export function repeatableExperiment(run: RecordedMoves & StoppableRun): Experim
     : experimentByMeaning({ ...run, experiment })
 }
 
-/** A slowed sandbox is often finished a fraction of a second after its last fault, and so before any failover. */
+/** A slowed sandbox is often finished a fraction of a second after its last move, and so before any failover. */
 const recoverySecondsMin = 2
 const recoverySeconds = 3
 
-/** Lengthens a sandbox that ends too soon after its last fault for another cluster to show whether it recovers. */
+/** Lengthens a sandbox that ends too soon after its last move, heals included, for another cluster to show whether it recovers. */
 export function withRecoveryTime(experiment: Experiment): Experiment {
-  const { faults, durationSeconds } = experiment
-  const startsMs = faults.map(({ atMs }) => atMs).filter((atMs) => atMs > 0 && atMs < 1000 * durationSeconds)
-  const lastSeconds = startsMs.reduce((last, atMs) => Math.max(last, atMs), -Infinity) / 1000
+  const { faults, deeds = [], durationSeconds } = experiment
+  const timesMs = [...faults, ...deeds]
+    .flatMap((move) => [move.atMs, (isFaultMove(move) && move.untilMs) || 0])
+    .filter((atMs) => atMs > 0 && atMs < 1000 * durationSeconds)
+  const lastSeconds = timesMs.reduce((last, atMs) => Math.max(last, atMs), -Infinity) / 1000
   if (!wasSandbox(experiment) || durationSeconds - lastSeconds >= recoverySecondsMin) return experiment
   return {
     ...experiment,
@@ -92,27 +107,22 @@ export function withMoves(experiment: Experiment, given: readonly ScheduledMove[
   return withFormat(changed)
 }
 
-/** A node that is added has no role until then, so it keeps its name. */
+/** Gives the move the roles of its row. A node that is added has no role until then, so it keeps its name. */
 function meantMove(
-  entry: ScheduledMove,
+  move: ScheduledMove,
   { meaning = {}, isManual }: MoveRow,
-  rows: readonly MoveRow[],
   added: readonly NodeId[],
 ): ScheduledMove {
-  const { atMoment, momentNode, fromMs = entry.atMs, selected } = meaning
-  // The first move of a pause has the role in which the node reached the moment.
-  const first = atMoment === undefined ? undefined : rows.find((row) => row.meaning?.fromMs === fromMs)
-  const reachingRole = momentNode === undefined ? undefined : first?.meaning?.roles?.[momentNode]
-  const recorded = { ...meaning.roles, ...(reachingRole && { [momentNode!]: reachingRole }) }
-  const roles: RolesByName = Object.fromEntries(
-    Object.entries(recorded).filter(([name]) => !added.includes(name)),
-  )
-  const named =
-    isFaultMove(entry) && isManual ? namedFault(endingAfterStart(entry), recorded, selected) : entry
-  // Random failures are drawn before the run.
-  if (named.kind === 'random-failures') return named
-  const waiting = { ...named, ...(atMoment && { atMoment }), ...(momentNode && { momentNode }) }
-  return withRoles(startingAt(waiting, fromMs), roles)
+  const { roles = {}, selected } = meaning
+  const named = isFaultMove(move) && isManual ? namedFault(move, roles, selected) : move
+  return withRoles(named, Object.fromEntries(Object.entries(roles).filter(([name]) => !added.includes(name))))
+}
+
+/** A move that has waited alone gets back its own time. */
+function aloneMove(entry: ScheduledMove, row: MoveRow, added: readonly NodeId[]): ScheduledMove {
+  const { atMoment, momentNode, fromMs = entry.atMs } = row.meaning ?? {}
+  const waiting = { ...entry, ...(atMoment && { atMoment }), ...(momentNode && { momentNode }) }
+  return meantMove(startingAt(waiting, fromMs), row, added)
 }
 
 /** Names the node that a selector has hit, and makes the largest side of a partition the rest. */

@@ -17,9 +17,18 @@ export interface RunLabel {
    * occurred. `busy`: nodes waited for a processor, so timeouts may have fired without a fault.
    * `untested`: the faults that a real system was not exposed to. `stopped`: the run ended before its time.
    * `slowed`: a live run's clock was slowed. `continued`: one part of the run was simulated, and another was live.
-   * `recovered`: the recording was interrupted, and checked as far as it got.
+   * `recovered`: the recording was interrupted, and checked as far as it got. `missed`: moves of its script were left out.
    */
-  readonly kind: 'unsafe' | 'beyond' | 'busy' | 'untested' | 'stopped' | 'slowed' | 'continued' | 'recovered'
+  readonly kind:
+    | 'unsafe'
+    | 'beyond'
+    | 'busy'
+    | 'untested'
+    | 'stopped'
+    | 'slowed'
+    | 'continued'
+    | 'recovered'
+    | 'missed'
   readonly details: readonly CatalogueText[]
 }
 

@@ -6,14 +6,17 @@
  * - A move that was scheduled as "crash the leader when it commits" is replaced by what happened: "crash n2 at 1.3 s".
  * - A heal that was not scheduled becomes the end of its fault.
  *
+ * A move of the script that waits also delays the later ones and the end, and one that is left out is marked as `missed`.
+ *
  * An experiment lists its interventions under the stored key `deeds`. To repeat a run with another seed, size or system,
  * see `experimentByMeaning`.
  */
 import { canonicalJson } from '../base/canonical-json.ts'
 import type { Json } from '../base/json.ts'
+import type { ScriptProgress } from '../driver/script.ts'
 import { isInstant } from '../fault/kinds/index.ts'
 import type { Fault } from '../model/fault.ts'
-import { hasMeaning, isFaultMove, type ScheduledMove } from '../model/meaning.ts'
+import { hasMeaning, isFaultMove, startingAt, type ScheduledMove } from '../model/meaning.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import { rowsOfEntries, type IdentifiedMove, type MoveRow } from '../trace/move-row.ts'
 import { withAnotherNode } from './added-nodes.ts'
@@ -22,8 +25,13 @@ import { withFormat } from './experiment-format.ts'
 import type { Experiment } from './experiment.ts'
 
 /** The experiment of a run that began as `started`. */
-export function exactExperiment(started: Experiment, rows: readonly MoveRow[]): Experiment {
+export function exactExperiment(
+  started: Experiment,
+  rows: readonly MoveRow[],
+  script?: ScriptProgress,
+): Experiment {
   const schedule = new RunSchedule(started)
+  schedule.follow(script)
   schedule.take(rows)
   return schedule.experiment
 }
@@ -37,7 +45,14 @@ type TimedMove = IdentifiedMove & { readonly timeUs: number }
 
 /** Keeps the experiment of a run in progress up to date. */
 export class RunSchedule {
+  /** What the script has yet to do has its planned times here. */
   #experiment: Experiment
+  #script: ScriptProgress | undefined
+  /** The experiment with the script's delay, until either changes. */
+  #delayed: Experiment | null = null
+  #isFinished = false
+  /** The ids of the faults that the script has begun, and has yet to end. */
+  readonly #scriptedIds = new Set<string>()
   /** Each fault that has begun, as the experiment lists it, by its id. */
   readonly #begunFaults = new Map<string, Fault>()
   /** The ids of the faults that came from outside the run: from the user, or from a program that touched a node's file. */
@@ -54,11 +69,21 @@ export class RunSchedule {
       this.#seenRowIds.add(row.id)
       // A row has the fault as it began. The experiment's version also has the end that a heal has given it since.
       if (row.kind === 'fault') this.#begunFaults.set(row.fault, listedFaults.get(row) ?? row.action)
+      this.#noteScripted(row)
     }
   }
 
   get experiment(): Experiment {
-    return this.#experiment
+    return (this.#delayed ??= this.#withDelay())
+  }
+
+  /** Takes the progress of the run's script, which must not be behind the rows. */
+  follow(script: ScriptProgress | undefined): void {
+    const known = this.#script ?? { delayUs: 0, endUs: usOf(this.#experiment), missed: [] }
+    if (script === undefined) return
+    for (const { planned, listed } of script.missed.slice(known.missed.length)) this.#replace(planned, listed)
+    if (script.delayUs !== known.delayUs || script.endUs !== known.endUs) this.#delayed = null
+    this.#script = script
   }
 
   /**
@@ -71,14 +96,16 @@ export class RunSchedule {
       this.#seenRowIds.add(row.id)
       // An implied move is one that the simulator adds as the side effect of another.
       const isUnscheduled = areUnscheduled || row.isManual || row.isImplied === true
-      if (row.kind === 'heal') this.#takeHeal(row, isUnscheduled)
+      if (row.kind === 'heal') this.#takeHeal(row, isUnscheduled || this.#scriptedIds.has(row.fault))
       else if (row.kind === 'fault') this.#takeFault(row, isUnscheduled)
-      else this.#record(row.action, row.planned, isUnscheduled)
+      else this.#record(row.action, row, isUnscheduled)
+      this.#noteScripted(row)
     }
   }
 
   onFinished(nowUs: number): void {
-    this.#experiment = { ...editable(this.#experiment), durationSeconds: Math.ceil(nowUs) / 1_000_000 }
+    this.#isFinished = true
+    this.#set({ ...editable(this.#experiment), durationSeconds: Math.ceil(nowUs) / 1_000_000 })
   }
 
   /** Appends a move that was not scheduled. A driver may call this before the move has a row. */
@@ -90,16 +117,46 @@ export class RunSchedule {
   }
 
   #takeFault(row: TimedMove & { readonly kind: 'fault' }, isUnscheduled: boolean): void {
-    const fault = endingAfterStart(row.action)
+    const { untilMs } = (row.planned as Fault | undefined) ?? row.action
+    const fault = row.meaning?.order === undefined ? endingAfterStart(row.action) : { ...row.action, untilMs }
     this.#begunFaults.set(row.fault, fault)
     if (row.isManual) this.#externalFaultIds.add(row.fault)
-    this.#record(fault, row.planned, isUnscheduled)
+    this.#record(fault, row, isUnscheduled)
   }
 
   /** `planned` is the move as it was scheduled, if that left its node or time open. */
-  #record(actual: ScheduledMove, planned: ScheduledMove | undefined, isUnscheduled: boolean): void {
-    if (planned !== undefined) this.#replace(planned, actual)
-    else if (isUnscheduled) this.add(actual)
+  #record(actual: ScheduledMove, { planned, isManual }: TimedMove, isUnscheduled: boolean): void {
+    if (isUnscheduled && (planned === undefined || isManual)) this.add(actual)
+    else if (planned !== undefined) this.#replace(planned, actual)
+  }
+
+  #noteScripted(row: TimedMove): void {
+    if (row.kind === 'heal') this.#scriptedIds.delete(row.fault)
+    else if (row.kind === 'fault' && row.meaning?.order !== undefined) this.#scriptedIds.add(row.fault)
+  }
+
+  #withDelay(): Experiment {
+    const planned = this.#experiment
+    const { delayUs = 0, endUs = usOf(planned) } = this.#script ?? {}
+    const keepsLength = this.#isFinished || endUs === usOf(planned)
+    if (delayUs === 0 && keepsLength && this.#scriptedIds.size === 0) return planned
+    const later = (ms: number): number => (Math.round(1000 * ms) + delayUs) / 1000
+    const open = [...this.#scriptedIds].map((id) => this.#begunFaults.get(id)!)
+    const delayed = <M extends ScheduledMove>(move: M): M => {
+      if (hasMeaning(move))
+        return move.order === null || move.missed !== undefined ? move : startingAt(move, later(move.atMs))
+      const endsLater = isFaultMove(move) && move.untilMs !== null && indexOf(open, move) !== -1
+      return endsLater ? (endingAfterStart({ ...move, untilMs: later(move.untilMs) }) as M) : move
+    }
+    // A longer run would draw other random faults.
+    const isDrawn = planned.storm !== null || planned.faults.some(({ kind }) => kind === 'random-failures')
+    const { faults, deeds, ...rest } = isDrawn ? withExplicitFaults(planned) : planned
+    return {
+      ...rest,
+      faults: faults.map(delayed),
+      ...(deeds && { deeds: deeds.map(delayed) }),
+      ...(!keepsLength && { durationSeconds: endUs / 1_000_000 }),
+    }
   }
 
   #replace(planned: ScheduledMove, actual: ScheduledMove): void {
@@ -133,8 +190,13 @@ export class RunSchedule {
   }
 
   #set(experiment: Experiment): void {
+    this.#delayed = null
     this.#experiment = withFormat(experiment)
   }
+}
+
+function usOf({ durationSeconds }: Experiment): number {
+  return Math.round(1_000_000 * durationSeconds)
 }
 
 /** Removes the limit on random faults (the fault budget) and the liveness monitor. Both assume an unchanged schedule. */

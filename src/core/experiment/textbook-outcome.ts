@@ -2,17 +2,18 @@
 import type { ViewedNode } from '../model/display/open-decrees.ts'
 import { isOwnClient } from '../model/identity.ts'
 import { isWorkloadChange } from '../model/intervention.ts'
+import { isFaultMove, type ScheduledMove } from '../model/meaning.ts'
 import { notesOf } from '../protocol/_parts/key-figure.ts'
-import type { TextbookAction, TextbookMove } from '../protocol/_parts/textbook-move.ts'
+import type { TextbookMove } from '../protocol/_parts/textbook-move.ts'
 import type { CatalogueText } from '../text/catalogue-text.ts'
 import type { EventKind, TraceEvent } from '../trace/event.ts'
 import { historyOf } from '../trace/history.ts'
 
 export interface MadeMove {
   readonly move: TextbookMove
-  readonly actions: readonly TextbookAction[]
+  readonly moves: readonly ScheduledMove[]
   readonly atUs: number
-  /** The nodes at that time. */
+  /** The nodes at the click. */
   readonly nodes: readonly ViewedNode[]
 }
 
@@ -30,12 +31,12 @@ export const outcomeWindow = {
   afterUs: 4_000_000,
 }
 
-/** The actions of one pause are recorded this close to its time. */
+/** The moves of one pause are recorded this close to its time. */
 const pauseUs = 2_000
 
 /** `nodes` are as they are now. */
 export function textbookOutcome(
-  { move, actions, atUs, nodes: nodesBefore }: MadeMove,
+  { move, moves, atUs, nodes: nodesBefore }: MadeMove,
   events: readonly TraceEvent[],
   nodes: readonly ViewedNode[],
 ): TextbookOutcome {
@@ -45,7 +46,7 @@ export function textbookOutcome(
   if (start === -1) return { text: null, isInterrupted: false }
   const movedUs = events[start]!.timeUs
   const healsUs = Math.min(
-    ...actions.map((action) => ('forMs' in action ? atUs + 1000 * action.forMs : Infinity)),
+    ...moves.map((one) => atUs + 1000 * ((isFaultMove(one) && one.untilMs) || Infinity)),
   )
   const end = events.findIndex((event, i) => {
     if (i < start) return false
@@ -56,7 +57,7 @@ export function textbookOutcome(
   const after = events.slice(start, end === -1 ? undefined : end)
   const invoked = after
     .flatMap((event) => (event.kind === 'invoked' && isOwnClient(event.client) ? event : []))
-    .slice(0, actions.filter((action) => 'request' in action).length)
+    .slice(0, moves.filter(({ kind }) => kind === 'ask').length)
   const isOfMove = (event: TraceEvent): boolean =>
     (event.kind === 'invoked' || event.kind === 'completed') &&
     invoked.some(({ client, op }) => client === event.client && op === event.op)

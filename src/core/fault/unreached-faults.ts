@@ -18,6 +18,8 @@ export function unreachedFaults(
     .filter((fault) => {
       // This kind is injected as crashes, and a seed may draw none.
       if (fault.kind === 'random-failures') return false
+      // The run's label names it, with the reason.
+      if (fault.missed !== undefined) return false
       const index = unmatched.findIndex(
         ({ kind, fromUs }) => kind === fault.kind && fromUs >= fault.atMs * 1000 - toleranceUs,
       )

@@ -11,6 +11,7 @@ import {
   type InterventionAction,
 } from '../model/intervention.ts'
 import type { NodeId } from '../model/identity.ts'
+import { withoutMeaning } from '../model/meaning.ts'
 import { isCommandRejectedNote } from '../model/note.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
 import { MessagesInFlight } from '../trace/messages-in-flight.ts'
@@ -64,8 +65,8 @@ export class InterventionLog {
   #isFullRecording = false
 
   constructor(scheduled: readonly Intervention[]) {
-    this.#scheduled = scheduled
-    this.#commands = scheduled
+    this.#scheduled = scheduled.filter(({ missed }) => missed === undefined)
+    this.#commands = this.#scheduled
       .filter(({ kind }) => kind === 'administer')
       .map((command) => ({ ...timedAction(command), matches: 0, needsFullRecording: true }))
     this.#inFlight = scheduled.some(selectsSeveral) ? new MessagesInFlight({ recordsEveryDrop: true }) : null
@@ -181,7 +182,8 @@ export class InterventionLog {
   }
 }
 
-function timedAction({ atMs, ...action }: Intervention): Pick<Entry, 'atUs' | 'action'> {
+function timedAction(move: Intervention): Pick<Entry, 'atUs' | 'action'> {
+  const { atMs, order: _, ...action } = withoutMeaning(move)
   return { atUs: Math.round(atMs * 1000), action }
 }
 

@@ -2,7 +2,7 @@
 // oxlint-disable-next-line typescript/triple-slash-reference -- an import would load the kinds with the model
 /// <reference path="../fault/kinds/list.ts" preserve="true" />
 import type { NodeId } from './identity.ts'
-import type { Meaning } from './meaning.ts'
+import type { Meaning, Miss } from './meaning.ts'
 
 /**
  * A fault's target: a node (`n3`), a site (`site:west`), or a selector that is resolved when the fault begins: `leader` and `coordinator`
@@ -85,7 +85,7 @@ export type FaultAction = {
  * Times are milliseconds since the start of the run. With `untilMs` null, the fault lasts until it is healed
  * manually or the run ends.
  */
-export type Fault = FaultAction & Meaning & { readonly atMs: number; readonly untilMs: number | null }
+export type Fault = FaultAction & Meaning & Miss & { readonly atMs: number; readonly untilMs: number | null }
 
 /** The kinds of fault that kill a node's process. */
 export const killingFaults: readonly string[] = ['crash', 'rolling-restart', 'wipe', 'power-loss']

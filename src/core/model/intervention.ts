@@ -14,7 +14,7 @@ import type { Operation } from './operation.ts'
 import { writtenKeysOf } from './results/need.ts'
 import type { OperatorAction } from './operator-action.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
-import type { Meaning } from './meaning.ts'
+import type { Meaning, Miss } from './meaning.ts'
 
 /** An intervention's action on a message. Delays count from its delivery time, or from now if it is held. */
 export type Handling =
@@ -113,6 +113,10 @@ const traits: Readonly<Record<InterventionAction['kind'], InterventionTraits>> =
   intercept: { ...plain, actsOn: 'messages' },
 }
 
+export function isIntervention(move: { readonly kind: string }): move is InterventionAction {
+  return Object.hasOwn(traits, move.kind)
+}
+
 export function traitsOf({ kind }: Pick<InterventionAction, 'kind'>): InterventionTraits {
   return traits[kind]
 }
@@ -136,7 +140,7 @@ export function timerProblem(
 }
 
 /** An action with its time in milliseconds since the start of the run. A schedule of them is repeatable. */
-export type Intervention = InterventionAction & Meaning & { readonly atMs: number }
+export type Intervention = InterventionAction & Meaning & Miss & { readonly atMs: number }
 
 /** An experiment has at most this many faults, and as many interventions. */
 export const scheduleLengthMax = 10_000

@@ -1,6 +1,6 @@
 /** Selects the events that the Cluster view's heading may state. */
 import { isOwnRequest, isWorkloadChange } from '../model/intervention.ts'
-import { isBlockedNote, isRepairNote, isRoleNote } from '../model/note.ts'
+import { isBlockedNote, isCommandRejectedNote, isRepairNote, isRoleNote } from '../model/note.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
 
@@ -81,7 +81,8 @@ export function causeOfStepDown(
 
 /** Whether the event's text describes a state that lasts until it is superseded, as opposed to an instant. */
 export function describesState(event: TraceEvent): boolean {
-  if (event.kind === 'noted') return event.note.kind !== 'whole' && subjectOf(event) !== null
+  if (event.kind === 'noted')
+    return event.note.kind !== 'whole' && !isCommandRejectedNote(event.note) && subjectOf(event) !== null
   return event.kind === 'crashed' || event.kind === 'paused' || event.kind === 'refused'
 }
 
@@ -113,6 +114,8 @@ function subjectOf(event: TraceEvent): string | null {
       return isOwnRequest(event.deed) ? null : 'intervention'
     case 'noted':
       if (isRoleNote(event.note)) return `role ${event.node}`
+      // A refusal takes the place of the move that it answers.
+      if (isCommandRejectedNote(event.note)) return 'intervention'
       if (isBlockedNote(event.note)) return `doubt ${event.node} ${event.note.about}`
       return isRepairNote(event.note) ? `disk ${event.node}` : null
     default:

@@ -7,6 +7,7 @@ import type { ShrunkFrom } from '../debug/shrink/shrink.ts'
 import { systemProtocol } from '../protocol/_external/system-manifest.ts'
 import { runLabels, type RunLabel } from '../experiment/run-label.ts'
 import { plannedExperiment, stopText, type StoppableRun } from '../experiment/stopped-run.ts'
+import { missedLabels } from '../narrative/missed-moves.ts'
 import type { Measures } from '../measure/measures.ts'
 import type { Language } from '../text/language.ts'
 import { type CatalogueText, textFor } from '../text/catalogue-text.ts'
@@ -138,6 +139,7 @@ export function documentLabels(run: LabelledRun): readonly RunLabel[] {
     ...(stop === null ? [] : [{ kind: 'stopped', details: [stop] } as const]),
     ...(run.fingerprint === interruptedFingerprint ? [recoveredLabel] : []),
     ...simulatedPartLabels(run),
+    ...missedLabels(experiment),
     ...runLabels(experiment, protocol, kinds, measures),
   ]
 }

@@ -101,7 +101,7 @@ export function labelLines(document: LabelledRun, language: Language): string[] 
 
 export function labelLine({ kind, details }: RunLabel, language: Language): string {
   const detailText = [...new Set(details.map((detail) => formatText(detail, language)))].join(' ')
-  return kind === 'stopped'
+  return kind === 'stopped' || kind === 'missed'
     ? detailText
     : formatText(
         textFor('result.explained', { label: textFor(`label.${kind}`), clause: detailText }),

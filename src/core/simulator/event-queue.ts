@@ -71,6 +71,11 @@ export class EventQueue {
     if (event.kind === 'arrive') this.#arrivalCount++
   }
 
+  /** Like `after`, but the event precedes all that `after` has scheduled for its time. */
+  first(delayUs: number, event: ScheduledEvent): void {
+    this.#queue.push({ atUs: this.#nowUs + delayUs, order: this.#order++ - 2 ** 52, what: event })
+  }
+
   /** Advances the clock over an interval without events. */
   advanceTo(timeUs: number): void {
     assert(

@@ -7,7 +7,7 @@ import type { RestartPlan } from '../recovery/supervision.ts'
 import type { TraceEventBody } from '../trace/event.ts'
 import type { AdminCommand } from '../model/input.ts'
 import type { IdentifiedIntervention } from '../trace/move-row.ts'
-import type { ScheduledMove } from '../model/meaning.ts'
+import type { Script } from '../driver/script.ts'
 import type { ReachedMoment } from './moment-watch.ts'
 
 /** A message in flight. `id` is its number in the trace; `as` is the node that a Byzantine sender impersonated. */
@@ -42,12 +42,12 @@ export type ScheduledEvent =
   | { readonly kind: 'turn'; readonly fault: string }
   | { readonly kind: 'restart'; readonly plan: RestartPlan }
   | { readonly kind: 'act'; readonly intervention: Intervention }
-  /** The time has come from which these moves wait for their roles or their moment. */
-  | { readonly kind: 'await'; readonly moves: readonly ScheduledMove[] }
+  /** A script's turn: at its time, or because a node has `reached` its moment. */
   | {
-      readonly kind: 'attempt'
-      readonly moves: readonly ScheduledMove[]
+      readonly kind: 'script'
+      readonly script: Script
       readonly reached: ReachedMoment | null
+      readonly begins?: true
     }
   /** A move, or a fault's command, that was on its way in the run that this one continues. */
   | { readonly kind: 'resend'; readonly move: IdentifiedIntervention }

@@ -66,17 +66,20 @@ import {
   type MoveOrigin,
   type MoveRow,
 } from '../trace/move-row.ts'
-import { hasMeaning, isFaultMove, type ScheduledMove } from '../model/meaning.ts'
+import { hasMeaning, isFaultMove, type ScheduledMove, type ScriptMove } from '../model/meaning.ts'
+import { RoleBinder, type MomentPause, type RunningCluster } from '../driver/role-binder.ts'
 import {
-  RoleBinder,
-  waitingGroups,
-  type BoundMove,
-  type MomentPause,
-  type RunningCluster,
-} from '../driver/role-binder.ts'
+  playedScript,
+  scriptedHealsOf,
+  scriptsOf,
+  type DueMove,
+  type Script,
+  type ScriptProgress,
+  type ScriptSetup,
+} from '../driver/script.ts'
 import { keyMomentsOf } from '../protocol/_parts/key-moment.ts'
 import type { ReachedMoment } from './moment-watch.ts'
-import { WaitingMoves } from './waiting-moves.ts'
+import { ScriptRunner } from './script-runner.ts'
 
 export interface SimulationSetup extends RunSetup {
   readonly environment?: Environment
@@ -108,7 +111,7 @@ export class Simulation {
   readonly setup: SimulationSetup
   readonly #eventQueue = new EventQueue((scheduled) => {
     this.#execute(scheduled)
-    this.#waiting?.onStep()
+    this.#runner?.onStep()
   })
   readonly #network: Network<InFlightMessage>
   #networkPrng: Prng
@@ -119,8 +122,10 @@ export class Simulation {
   readonly #interventions: Interventions
   readonly #moves: MoveLog
   readonly #binder: RoleBinder
-  /** Null unless a scheduled move has roles or a moment. */
-  #waiting: WaitingMoves | null = null
+  /** Null until there is a script. */
+  #runner: ScriptRunner | null = null
+  #script: Script | undefined
+  #played: Script | null = null
   readonly #environment: SimulatedEnvironment
   /** The current nodes, settings and injected bug. */
   #settings: NodeSettings
@@ -466,15 +471,46 @@ export class Simulation {
     }
   }
 
-  #make(moves: readonly BoundMove[], reached: ReachedMoment | null): void {
-    for (const { move, origin } of moves)
-      if (isFaultMove(move))
-        this.#scheduleHeal(
-          this.#director.inject(move, this.nowUs, 'schedule', () => origin),
-          move,
-        )
-      else this.#accept(move, 'schedule', origin)
-    this.#dropUnsentMessages(reached, 'schedule')
+  /** Replaces the user's script, and makes its moves until one has to wait. */
+  play(moves: readonly ScriptMove[]): void {
+    this.#played?.end(this.nowUs)
+    const script = (this.#played = playedScript(moves, this.nowUs, this.#binder))
+    this.#scriptRunner.schedule(script, this.nowUs + 1)
+    while (script.wakeUs <= this.nowUs && !this.#finishing) this.step()
+  }
+
+  /** The moment that the user's script waits for. */
+  get awaitedMoment(): string | null {
+    return this.#played?.awaitedMoment ?? null
+  }
+
+  /** That of the run's own script. */
+  get scriptProgress(): ScriptProgress | undefined {
+    return this.#script?.progress
+  }
+
+  /** The end of the workload, which a move that waits delays. */
+  get durationUs(): number {
+    return this.#script?.progress.endUs ?? this.setup.durationUs
+  }
+
+  get #scriptRunner(): ScriptRunner {
+    return (this.#runner ??= new ScriptRunner(this.#eventQueue, keyMomentsOf(this.setup.protocol), (...due) =>
+      this.#make(...due),
+    ))
+  }
+
+  #make(moves: readonly DueMove[], reached: ReachedMoment | null): void {
+    for (const { move, cause, originOf, onInjected } of moves) {
+      if (move.kind === 'heal') this.heal(move.fault, cause)
+      else if (!isFaultMove(move)) this.#accept(move, cause, originOf())
+      else {
+        const id = this.#director.inject(move, this.nowUs, cause, originOf)
+        if (onInjected === undefined) this.#scheduleHeal(id, move)
+        else onInjected(id)
+      }
+    }
+    this.#dropUnsentMessages(reached, moves[0]!.cause)
   }
 
   /**
@@ -605,6 +641,7 @@ export class Simulation {
   #finish(): void {
     if (this.#finishing) return
     this.#finishing = true
+    for (const script of [this.#script, this.#played]) script?.end(this.nowUs)
     this.#workloadEndUs = this.#eventQueue.nowUs
     this.#monitor?.onWorkloadEnd(this.#workloadEndUs)
     this.#director.healAll(this.#eventQueue.nowUs)
@@ -689,23 +726,20 @@ export class Simulation {
 
   #scheduleFaults(
     { dueFaults, dueInterventions }: ScheduleProgress,
+    from?: ScriptSetup['from'],
     underWay: readonly ScheduledEvent[] = [],
   ): void {
-    const { durationUs } = this.setup
-    const groups = new Map(
-      waitingGroups([...dueFaults, ...dueInterventions], this.nowUs).map((moves) => [moves[0]!, moves]),
-    )
-    if (groups.size > 0)
-      this.#waiting = new WaitingMoves({
-        eventQueue: this.#eventQueue,
-        binder: this.#binder,
-        moments: keyMomentsOf(this.setup.protocol),
-        make: (moves, reached) => this.#make(moves, reached),
-      })
+    const { durationUs, movesWaitAlone } = this.setup
+    const moves = [...dueFaults, ...dueInterventions]
+    const [own, ...alone] = scriptsOf({ moves, durationUs, movesWaitAlone, from }, this.#binder)
+    this.#script = own
+    if (own !== undefined) this.#scriptRunner.schedule(own, this.nowUs)
+    const scripts = new Map(alone.map((script) => [script.next, script]))
     const schedule = (move: ScheduledMove, plain: ScheduledEvent): void => {
-      const moves = groups.get(move)
-      if (moves !== undefined || !hasMeaning(move))
-        this.#scheduleAt(Math.round(move.atMs * 1000), moves === undefined ? plain : { kind: 'await', moves })
+      const script = scripts.get(move)
+      const event = script && ({ kind: 'script', script, reached: null, begins: true } as const)
+      if (event !== undefined || !hasMeaning(move))
+        this.#scheduleAt(Math.round(move.atMs * 1000), event ?? plain)
     }
     for (const fault of dueFaults) schedule(fault, { kind: 'inject', fault })
     for (const scheduled of underWay) this.#eventQueue.after(0, scheduled)
@@ -741,10 +775,12 @@ export class Simulation {
     }
     for (const [id, node] of nodes) this.#nodes.get(id)?.continueFrom(node)
     for (const [id, client] of clients) this.#clients.get(id)?.continueFrom(client)
-    for (const [id, { fault }] of faults) this.#scheduleHeal(id, fault)
+    const from = { atUs, faults, moveRows: 'moveRows' in snapshot ? snapshot.moveRows : [] }
+    const scripted = scriptedHealsOf(from).map(({ fault }) => fault)
+    for (const [id, { fault }] of faults) if (!scripted.includes(id)) this.#scheduleHeal(id, fault)
     const down = [...this.#nodes.values()].filter(({ isUp }) => !isUp).map(({ id }) => id)
     this.#director.continueDownNodes(down, progress.stopped, progress.hasSupervisorGivenUp)
-    this.#scheduleFaults(progress, 'moveRows' in snapshot ? underWayIn(snapshot) : [])
+    this.#scheduleFaults(progress, from, 'moveRows' in snapshot ? underWayIn(snapshot) : [])
   }
 
   /** Applies the lasting effect of an intervention that preceded the snapshot. */
@@ -809,11 +845,8 @@ export class Simulation {
       case 'act':
         if (!this.#finishing) this.#accept(scheduled.intervention, 'schedule')
         return
-      case 'await':
-        if (!this.#finishing) this.#waiting!.begin(scheduled.moves)
-        return
-      case 'attempt':
-        if (!this.#finishing) this.#waiting!.retry(scheduled.moves, scheduled.reached)
+      case 'script':
+        if (!this.#finishing) this.#runScript(scheduled)
         return
       case 'resend':
         return this.#apply(scheduled.move)
@@ -823,7 +856,9 @@ export class Simulation {
         if (!this.#finishing) this.#endScript(this.#scriptEnding!)
         return
       case 'finish':
-        return this.#finishOrPoll(this.#eventQueue.nowUs)
+        // A script may have moved the end since.
+        if (this.#script === undefined || this.nowUs >= this.durationUs) this.#finishOrPoll(this.nowUs)
+        return
       case 'poll':
         return this.#poll()
       case 'rest':
@@ -836,6 +871,13 @@ export class Simulation {
       default:
         return unreachable(scheduled)
     }
+  }
+
+  #runScript(turn: ScheduledEvent & { readonly kind: 'script' }): void {
+    const { durationUs } = this
+    this.#scriptRunner.run(turn)
+    if (this.durationUs !== durationUs)
+      this.#eventQueue.first(this.durationUs - this.nowUs, { kind: 'finish' })
   }
 
   #checkClientsIdle(): void {
@@ -854,7 +896,7 @@ export class Simulation {
   }
 
   #emit(unsequenced: UnsequencedEvent, report?: MoveReport): void {
-    this.#waiting?.observe(unsequenced)
+    this.#runner?.observe(unsequenced)
     const isKept = isRecorded(unsequenced, this.setup.recording)
     if (report !== undefined) this.#reportMove(report, isKept)
     if (!isKept) return

@@ -22,7 +22,7 @@ import type { TraceEvent } from './event.ts'
 import type { Meaning, ScheduledMove } from '../model/meaning.ts'
 import type { NodeId } from '../model/identity.ts'
 
-/** The roles are those of the nodes that the move hit. `fromMs` is the time from which a repeat waits for the moment. */
+/** The roles are those of the nodes that the move hit. `fromMs` is the time from which it waited, and `order` marks a move of the run's script. */
 export interface RecordedMeaning extends Meaning {
   readonly fromMs?: number
   /** The node that a fault's selector, such as `leader`, stood for. */
@@ -44,7 +44,7 @@ export type MoveContent = {
   readonly isManual: boolean
   /** Recorded for the user's moves, and for those that were planned by their meaning. Releases up to 0.9.0 recorded none. */
   readonly meaning?: RecordedMeaning
-  /** The entry of the schedule, if it has roles or a moment. The `action` has the names and the time that these led to. */
+  /** The entry of the script that has made the move. The `action` has the names and the time that these led to. */
   readonly planned?: ScheduledMove
   /** The simulator has dropped a message that its sender, which crashed at a key moment, would not have sent. */
   readonly isImplied?: true

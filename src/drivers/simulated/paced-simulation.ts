@@ -9,6 +9,7 @@ import { faultProblem, formatNodeRange } from '../../core/experiment/validation/
 import { runSetup } from '../../core/experiment/run-setup.ts'
 import type { DiskQuery, DiskTable } from '../../core/model/display/disk-table.ts'
 import type { Fault } from '../../core/model/fault.ts'
+import type { ScriptMove } from '../../core/model/meaning.ts'
 import type { NodeId } from '../../core/model/identity.ts'
 import type { InterventionAction } from '../../core/model/intervention.ts'
 import { keyMomentsOf } from '../../core/protocol/_parts/key-moment.ts'
@@ -212,6 +213,12 @@ export class PacedSimulation {
     this.#recorded(() => this.#simulation.act(intervention, 'user', this.#pausedAt))
   }
 
+  play(moves: readonly ScriptMove[]): void {
+    if (this.isFinishing) throw new UserError(textFor('run.workloadEnded'))
+    this.#stopMonitoring()
+    this.#simulation.play(moves)
+  }
+
   /** Makes a move that was not scheduled, and adds it to the experiment. */
   #recorded<T>(move: () => T): T {
     this.#takeRows(false)
@@ -223,6 +230,7 @@ export class PacedSimulation {
 
   #takeRows(isSteered: boolean): void {
     const rows = this.#simulation.takeMoveRows()
+    this.#schedule.follow(this.#simulation.scriptProgress)
     this.#schedule.take(rows, isSteered)
     for (const row of rows) this.#unrecordedRows.push(row)
   }
@@ -245,11 +253,12 @@ export class PacedSimulation {
     this.#advanceToGap(textFor('run.action.finish'))
     this.#isFinishing = true
     this.#simulation.finish()
+    this.#takeRows(false)
     this.#schedule.onFinished(this.#simulation.nowUs)
   }
 
   get isFinishing(): boolean {
-    return this.#isFinishing || this.#simulation.nowUs >= this.#simulation.setup.durationUs
+    return this.#isFinishing || this.#simulation.nowUs >= this.#simulation.durationUs
   }
 
   /** The rows of moves that are new or have changed, for the recorder. The next frame repeats them. */
@@ -268,6 +277,7 @@ export class PacedSimulation {
       pace: {
         speed: this.#speed,
         pauseWhen: this.#watch.moments[0]?.id ?? null,
+        awaitedMoment: this.#simulation.awaitedMoment,
         pausedAt: this.#pausedAt && { node: this.#pausedAt.node, moment: this.#pausedAt.moment },
       },
       nodes: this.#simulation.watchedView(),

@@ -23,7 +23,12 @@ export async function runSimulated(
   const schedule = new RunSchedule(experiment, resumeFrom?.snapshot.moveRows)
   const flush = (): void => {
     const moveRows = simulation.takeMoveRows()
+    schedule.follow(simulation.scriptProgress)
     schedule.take(moveRows)
+    if (shortened === null && simulation.durationUs !== durationUs) {
+      durationUs = simulation.durationUs
+      sink.shorten(schedule.experiment)
+    }
     if (batch.length + moveRows.length > 0) sink.take(batch, moveRows)
     batch = []
   }
@@ -32,6 +37,7 @@ export async function runSimulated(
   const setup = { ...runSetup(experiment), ...from, fingerprinted: false }
   const simulation = new Simulation(setup, (event) => batch.push(event))
   let shortened: Experiment | null = null
+  let { durationUs } = simulation
   while (!simulation.isFinished) {
     // A slice starts at the next event, so that a quiet period longer than a slice does not stall the loop.
     const untilUs = simulation.nextAtUs + sliceUs
@@ -39,7 +45,7 @@ export async function runSimulated(
     flush()
     onTime?.(simulation.nowUs)
     await yieldOrAbort(signal)
-    if (shortened === null && simulation.nowUs + 1 < setup.durationUs && shouldFinish?.() === true) {
+    if (shortened === null && simulation.nowUs + 1 < durationUs && shouldFinish?.() === true) {
       // Between two events, so that the shortened experiment replays to the same trace.
       const endUs = Math.max(durationUsMin, simulation.nowUs + 1)
       shortened = { ...withoutLivenessMonitor(experiment), durationSeconds: endUs / 1_000_000 }
@@ -51,7 +57,10 @@ export async function runSimulated(
   flush()
   if (schedule.experiment === experiment)
     return { experiment: shortened ?? experiment, durationUs: simulation.nowUs }
-  const exact = { ...schedule.experiment, durationSeconds: (shortened ?? experiment).durationSeconds }
+  const exact = {
+    ...schedule.experiment,
+    durationSeconds: (shortened ?? schedule.experiment).durationSeconds,
+  }
   sink.shorten(exact)
   return { experiment: exact, durationUs: simulation.nowUs }
 }

@@ -5,6 +5,7 @@ import type { Experiment } from '../../core/experiment/experiment.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'
 import type { DiskQuery } from '../../core/model/display/disk-table.ts'
 import type { Fault } from '../../core/model/fault.ts'
+import type { ScriptMove } from '../../core/model/meaning.ts'
 import type { NodeId } from '../../core/model/identity.ts'
 import type { InterventionAction } from '../../core/model/intervention.ts'
 import { startSimulatedRun } from './simulated-run.ts'
@@ -38,6 +39,7 @@ const calls = {
   inject: (fault: Fault) => simulation.inject(fault),
   heal: (id: string) => simulation.heal(id),
   act: (intervention: InterventionAction) => simulation.act(intervention),
+  play: (moves: readonly ScriptMove[]) => simulation.play(moves),
   inFlight: () => simulation.inFlight(),
   pause: () => simulation.pause(),
   resume: () => simulation.resume(),

@@ -45,6 +45,7 @@ export function startSimulated(
       step: () => call('step'),
       pauseWhen: (moment) => call('pauseWhen', moment),
       pauseAt: (atUs) => call('pauseAt', atUs),
+      play: (moves) => call('play', moves),
       setSpeed: (speed) => call('setSpeed', speed),
     },
     pause: () => call('pause'),

@@ -30,13 +30,11 @@ export function seedResult(experiment: Experiment, baseline?: Baseline, charted 
   const messageSizes = new MessageSizeMeter()
   const config = completeConfig(protocolInfoOf(experiment).configFields, experiment.config)
   const suspicions = hasDetector({ experiment, config }) ? new SuspicionLog() : null
-  const narratedEvents: TraceEvent[] = []
-  const workUntilUs = experiment.durationSeconds * 1_000_000
+  const story: TraceEvent[] = []
   const onEvent = (event: TraceEvent): void => {
     messageSizes.observe(event)
     suspicions?.observe(event)
-    // A takeover after the workload may be due to the healing of all faults.
-    if (event.timeUs <= workUntilUs && laneOf(event, () => false) === 'story') narratedEvents.push(event)
+    if (laneOf(event, () => false) === 'story') story.push(event)
   }
   const { outcome, verdicts, measures, moveRows } = runSeed(experiment, {
     baseline,
@@ -45,6 +43,9 @@ export function seedResult(experiment: Experiment, baseline?: Baseline, charted 
     onEvent,
   })
   const run = { experiment: outcome.experiment, measures, verdicts, moveRows }
+  const workUntilUs = run.experiment.durationSeconds * 1_000_000
+  // A takeover after the workload may be due to the healing of all faults.
+  const narratedEvents = story.filter(({ timeUs }) => timeUs <= workUntilUs)
   const reported = mayViolateLiveness(run) ? reportedVerdicts(run) : verdicts
   const data = dataAnswer({ ...run, narratedEvents: [] })
   return {

@@ -8,7 +8,9 @@ import { demonstrationGuard } from '../../contract/guard/demonstration-guard.ts'
 import { validateWith } from '../../contract/guard/validate.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { textbookCluster, withoutEnd } from '../../core/experiment/sandbox.ts'
-import type { Demonstration, DemonstrationEntry, ScriptedMove } from '../../core/lab/board/demonstration.ts'
+import type { Demonstration, DemonstrationEntry } from '../../core/lab/board/demonstration.ts'
+import type { FaultAction } from '../../core/model/fault.ts'
+import type { ScriptMove } from '../../core/model/meaning.ts'
 import { ruleSwitches } from '../../core/narrative/rule-switches.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
@@ -52,7 +54,7 @@ export function readDemonstration(protocol: string, rule: string): Demonstration
     protocol,
     rule,
     clusters: { withRule, withoutRule },
-    steps: steps.map((step) => ({ ...step, moves: step.moves.map(asByUser) })),
+    steps: withScripts(steps, withRule.faults.length),
   }
 }
 
@@ -64,8 +66,30 @@ function readFile(protocol: string, rule: string) {
   return validateWith(demonstrationGuard, JSON.parse(readText(joinPath(folder, protocol, `${rule}.json`))))
 }
 
-/** Makes a scripted request look like one from the Send button, which tries only once if the request names its node. */
-function asByUser(move: ScriptedMove): ScriptedMove {
-  if (!('act' in move) || move.act.kind !== 'ask') return move
-  return { act: { ...move.act, byUser: true, ...(move.act.node !== undefined && { once: true }) } }
+/** Converts the moves of a file's steps. The cluster's own `faultCount` faults take the first ids. */
+function withScripts(
+  steps: ReturnType<typeof readFile>['steps'],
+  faultCount: number,
+): Demonstration['steps'] {
+  const active = new Map<string, FaultAction>()
+  const converted = (move: (typeof steps)[number]['moves'][number]): ScriptMove[] => {
+    if ('inject' in move) {
+      active.set(`f${++faultCount}`, move.inject)
+      return [{ ...move.inject, atMs: 0, untilMs: null }]
+    }
+    if ('act' in move) {
+      const { act } = move
+      // A request looks like one from the Send button, which tries only once if the request names its node.
+      if (act.kind !== 'ask') return [{ ...act, atMs: 0 }]
+      return [{ ...act, byUser: true, ...(act.node !== undefined && { once: true }), atMs: 0 }]
+    }
+    const { fault: kind, target } = move.heal
+    const healed = [...active].filter(
+      ([, fault]) =>
+        fault.kind === kind && (target === undefined || ('target' in fault && fault.target === target)),
+    )
+    for (const [id] of healed) active.delete(id)
+    return healed.map(([fault]) => ({ kind: 'heal', fault, atMs: 0 }))
+  }
+  return steps.map((step) => ({ ...step, moves: step.moves.flatMap(converted) }))
 }

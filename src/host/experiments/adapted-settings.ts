@@ -26,7 +26,13 @@ export function withGivenSettings(experiment: Experiment, settings: readonly Ove
   )
   // The settings may be what makes the experiment valid.
   if (!changesCluster || experimentOf(experiment).kind === 'refused')
-    return { experiment: withSettings(experiment, settings), notes: [], exclusion: null, leftOut: [] }
+    return {
+      experiment: withSettings(experiment, settings),
+      notes: [],
+      notedNodes: [],
+      exclusion: null,
+      leftOut: [],
+    }
   const adapted = withAdaptedSettings(experiment, settings, { isLiteral: true })
   const [reason] = adapted.leftOut
   if (reason !== undefined) throw new UserError(textFor('repeat.wouldLeaveOut', { reason }))

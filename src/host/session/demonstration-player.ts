@@ -2,24 +2,20 @@
  * Plays a demonstration on the workbench. A demonstration is a script that shows what one of a protocol's rules is for:
  * without the rule it ends in harm, such as a lost write, and with the rule it does not.
  *
- * The run pauses before each step of the script. When the user goes on, the player makes the step's moves (faults, heals
- * and interventions) and lets the run continue to the next pause. After the last step it reads the recording for the
- * outcome. The moves are made one by one, like a user's, and are not scheduled, so none is left over if the user takes
- * over.
+ * The run pauses before each step. When the user goes on, the driver gets the step's moves, and the run continues to the
+ * next pause. So no move is left over if the user takes over. After the last step, the recording gives the outcome.
  */
 import {
   harmOf,
-  isHealedBy,
   pauseMsOf,
   type Demonstration,
   type DemonstrationOutcome,
   type DemonstrationRequest,
   type DemonstrationView,
-  type ScriptedMove,
 } from '../../core/lab/board/demonstration.ts'
-import type { FaultAction } from '../../core/model/fault.ts'
 import { sandboxSpeed } from '../../core/model/settings/speed.ts'
 import type { Verdict } from '../../core/model/verdict.ts'
+import type { MoveRow } from '../../core/trace/move-row.ts'
 import { runnableExperiment } from '../experiments/experiment-text.ts'
 import type { Session } from './session.ts'
 import type { Workbench } from './workbench.ts'
@@ -41,7 +37,6 @@ export class DemonstrationPlayer {
   readonly #session: Session
   readonly #demonstration: Demonstration
   readonly #hasRule: boolean
-  readonly #activeFaults = new Map<string, FaultAction>()
   /**
    * - `running`: the run is on its way to the next pause.
    * - `waiting`: it is paused before a step, until the user goes on.
@@ -127,8 +122,10 @@ export class DemonstrationPlayer {
     await this.#session.pauseAt(null)
   }
 
-  onPaused(nowUs: number): void {
+  onPaused(nowUs: number, rows: readonly MoveRow[]): void {
     if (this.#phase !== 'running' || nowUs < this.pauseUs) return
+    // The nodes were too slow, so that a move's message or timer was not there.
+    if (rows.some(({ outcome }) => outcome.kind === 'no-effect')) return this.#end({ kind: 'spoiled' })
     if (this.#step === this.#demonstration.steps.length) return void this.#whileBusy(() => this.#examine())
     this.#step++
     this.#phase = 'waiting'
@@ -154,10 +151,7 @@ export class DemonstrationPlayer {
     if (this.#phase !== 'over') this.#phase = 'abandoned'
   }
 
-  /**
-   * If the work fails, the demonstration is spoiled. A move fails if the nodes were too slow, so that its message or timer
-   * is not there.
-   */
+  /** If the work fails, the demonstration is spoiled. */
   async #whileBusy(work: () => Promise<void>): Promise<void> {
     this.#phase = 'busy'
     await work().catch(() => {
@@ -180,24 +174,11 @@ export class DemonstrationPlayer {
     this.#movedUs = 1000 * pauseMsOf(this.#demonstration, this.#previousStep)
     // The run stands at its old limit, and a move may have to advance it a little. So the limit moves first.
     await this.#session.pauseAt(this.pauseUs)
-    for (const move of this.#script!.moves) if (this.#isStillPlaying) await this.#make(move)
+    if (this.#isStillPlaying) await this.#session.play(this.#script!.moves)
     // This changes no limit. It is called because it resolves only once no node is crashing or starting: the real time
     // that a restart takes must pass in the pause, and not use up the step's run time.
     if (this.#isStillPlaying) await this.#session.pauseAt(this.pauseUs)
     if (this.#isStillPlaying) this.#phase = 'running'
-  }
-
-  async #make(move: ScriptedMove): Promise<void> {
-    if ('act' in move) return this.#session.act(move.act)
-    if ('inject' in move) {
-      const id = await this.#session.inject({ ...move.inject, atMs: 0, untilMs: null })
-      return void this.#activeFaults.set(id, move.inject)
-    }
-    for (const [id, fault] of this.#activeFaults) {
-      if (!isHealedBy(move.heal, fault)) continue
-      this.#activeFaults.delete(id)
-      await this.#session.heal(id)
-    }
   }
 
   /** After the last step: reads the outcome from the recording, or finishes the run if the outcome needs its final reads. */

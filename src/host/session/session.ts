@@ -11,6 +11,7 @@ import { isOpenEnded } from '../../core/experiment/sandbox.ts'
 import { stopOf } from '../../core/experiment/stopped-run.ts'
 import type { DiskQuery, DiskTable } from '../../core/model/display/disk-table.ts'
 import type { Fault } from '../../core/model/fault.ts'
+import type { ScriptMove } from '../../core/model/meaning.ts'
 import type { NodeId } from '../../core/model/identity.ts'
 import type { InterventionAction } from '../../core/model/intervention.ts'
 import type { Measures } from '../../core/measure/measures.ts'
@@ -235,6 +236,12 @@ export class Session {
     this.#hasNewMove = true
   }
 
+  async play(moves: readonly ScriptMove[]): Promise<void> {
+    this.#requirePhase(['running', 'paused'], textFor('run.action.intervene'))
+    await this.#pace.play(moves)
+    this.#hasNewMove ||= moves.length > 0
+  }
+
   async inFlight(): Promise<InFlight> {
     this.#requireDriver()
     return this.#driver.inFlight()
@@ -415,8 +422,8 @@ export class Session {
     const retained = frame.events.filter((event) => !omittedKinds.includes(event.kind))
     this.#recent = [...this.#recent, ...retained].slice(-recentEventsMax)
     this.#state = { ...this.#state, ...pace, phase, nowUs, activeFaults, experiment, problem }
-    if (phase === 'paused') this.player?.onPaused(nowUs)
     this.#moveRows = withChangedRows(this.#moveRows, frame.moveRows)
+    if (phase === 'paused') this.player?.onPaused(nowUs, this.#moveRows)
     const fullFrame = this.#frameWith(frame, [...this.#unframedRows, ...frame.moveRows])
     this.#unframedRows = []
     // Verdicts and measures are sent only when they change: they can be half of a frame's size, and there are twenty

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { missedLabels } from '../../core/narrative/missed-moves.ts'
 import { computed } from 'vue'
 import { useBranchTree } from '../stores/run/branch-tree.ts'
 import { useBranchLabels } from '../stores/run/use-branch-labels.ts'
@@ -86,7 +87,11 @@ const labels = computed(() => {
     workbench.measures,
   ).filter(({ kind }) => kind !== 'untested' && (kind !== 'slowed' || workbench.phase === 'done'))
   const recovery = workbench.isInterrupted ? [recoveredLabel] : []
-  const ofRecording = [...recovery, ...simulatedPartLabels(workbench)].map(({ kind, details }) => ({
+  const ofRecording = [
+    ...recovery,
+    ...simulatedPartLabels(workbench),
+    ...missedLabels(workbench.experiment),
+  ].map(({ kind, details }) => ({
     kind,
     text: localizeAll(details),
   }))

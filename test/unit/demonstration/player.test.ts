@@ -1,6 +1,7 @@
 /** The player's conclusion about runs that a busy computer has spoiled, which no real cluster does on request. */
 import { expect, test, vi } from 'vitest'
 import { verbatim } from '../../../src/core/text/catalogue-text.ts'
+import type { MoveRow } from '../../../src/core/trace/move-row.ts'
 import { readDemonstration } from '../../../src/host/demonstrations/demonstration-files.ts'
 import { DemonstrationPlayer } from '../../../src/host/session/demonstration-player.ts'
 import type { Evidence } from '../../../src/host/demonstrations/evidence.ts'
@@ -13,13 +14,16 @@ const succeed = async (): Promise<void> => undefined
 
 /** A player whose session succeeds in everything but the `changes`. */
 function playerWith(changes: object, hasRule = false, script = demonstration): DemonstrationPlayer {
-  const calls = { act: succeed, pauseAt: succeed, resume: succeed, refresh: succeed, finishQuickly: succeed }
+  const calls = { play: succeed, pauseAt: succeed, resume: succeed, refresh: succeed, finishQuickly: succeed }
   const session = { ...calls, soFar: async () => ({ harm, reason, statements: [] }), ...changes }
   return new DemonstrationPlayer(session as unknown as Session, script, hasRule)
 }
 
-async function played(player: DemonstrationPlayer): Promise<DemonstrationPlayer> {
-  for (player.onPaused(player.pauseUs); player.view!.isWaiting; player.onPaused(player.pauseUs))
+async function played(
+  player: DemonstrationPlayer,
+  rows: readonly MoveRow[] = [],
+): Promise<DemonstrationPlayer> {
+  for (player.onPaused(player.pauseUs, []); player.view!.isWaiting; player.onPaused(player.pauseUs, rows))
     await player.goOn('resume')
   await new Promise(setImmediate)
   return player
@@ -28,10 +32,10 @@ async function played(player: DemonstrationPlayer): Promise<DemonstrationPlayer>
 async function outcomeOf(
   hasRule: boolean,
   found: Omit<Evidence, 'statements'>,
-  act = succeed,
+  rows: readonly MoveRow[] = [],
 ): Promise<string | undefined> {
   const soFar = async (): Promise<Evidence> => ({ ...found, statements: [] })
-  const player = await played(playerWith({ act, soFar }, hasRule))
+  const player = await played(playerWith({ soFar }, hasRule), rows)
   return player.view!.outcome?.kind
 }
 
@@ -46,7 +50,7 @@ test.for([
 })
 
 test('a demonstration whose move is refused ends as spoiled', async () => {
-  expect(await outcomeOf(false, { harm, reason }, () => Promise.reject(new Error('No effect.')))).toBe(
+  expect(await outcomeOf(false, { harm, reason }, [{ outcome: { kind: 'no-effect' } } as MoveRow])).toBe(
     'spoiled',
   )
 })
@@ -82,7 +86,7 @@ test('a known outcome stays when the run is saved or fails', async () => {
 test('a run that the user has resumed goes on, although they take over during the moves', async () => {
   const resume = vi.fn(succeed)
   const player = playerWith({ resume })
-  player.onPaused(player.pauseUs)
+  player.onPaused(player.pauseUs, [])
   await Promise.all([player.goOn('resume'), player.abandon()])
   expect(player.view).toBeNull()
   expect(resume).toHaveBeenCalledOnce()

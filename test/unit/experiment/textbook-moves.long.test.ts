@@ -23,32 +23,21 @@ function started(protocol: string, seed = textbookSandbox(protocol).seed) {
 function afterMove(protocol: string, clickMs: number) {
   const { run, events, play } = started(protocol)
   const move = textbookMoveOf(textbookSandbox(protocol))!
-  const { moment } = move
   play(clickMs)
-  if (moment !== undefined) {
-    run.pauseWhen(moment)
-    play(5000)
-    run.pauseWhen(null)
-  }
-  const { nodes, nowUs } = run.frame()
-  const before = events.splice(0).filter(({ timeUs }) => timeUs >= nowUs - outcomeWindow.beforeUs)
-  const actions = move.actions({ nodes, requestCount: 0 })
-  for (const [i, action] of actions.entries())
-    if ('fault' in action)
-      run.inject({ ...action.fault, atMs: 0, untilMs: action.forMs ? nowUs / 1000 + action.forMs : null })
-    else if ('intervention' in action) run.act(action.intervention)
-    else
-      run.act({
-        kind: 'ask',
-        client: `u${i + 1}`,
-        operation: action.request,
-        node: action.to,
-        once: true,
-        byUser: true,
-      })
+  const clicked = run.frame().nodes
+  const moves = move.moves({ nodes: clicked, clientCount: 0 })
+  run.play(moves)
+  while (run.simulation.awaitedMoment !== null) run.simulation.step()
+  const nowUs = run.takeMoveRows().find(({ isManual }) => isManual)!.timeUs
+  const before = events
+    .splice(
+      0,
+      events.findIndex(({ timeUs }) => timeUs >= nowUs),
+    )
+    .filter(({ timeUs }) => timeUs >= nowUs - outcomeWindow.beforeUs)
   const outcomeOf = (after: readonly TraceEvent[]) => {
     const { text } = textbookOutcome(
-      { move, actions, atUs: nowUs, nodes },
+      { move, moves, atUs: nowUs, nodes: clicked },
       [...before, ...after],
       run.frame().nodes,
     )
@@ -68,7 +57,7 @@ function afterMove(protocol: string, clickMs: number) {
     ownAnswers: answers.filter(({ client }) => client.startsWith('u')).map(({ value }) => value),
     servesAgain: answers.some(({ timeUs }) => timeUs > nowUs + 500_000),
     views: run.frame().nodes.flatMap(({ view }) => view ?? []),
-    preparedCount: nodes.filter(({ node }) => run.simulation.diskOf(node).get('prepared')?.size).length,
+    preparedCount: clicked.filter(({ node }) => run.simulation.diskOf(node).get('prepared')?.size).length,
   }
 }
 
@@ -141,19 +130,19 @@ const outcomes: Record<string, RegExp> = {
   raft: /^n\d was elected in term \d, and it has the committed entry \d+/,
   'multi-paxos': /^n\d took over, and the chosen command kept slot \d+/,
   paxos: /^n[12]’s higher ballot beat that of n[12]\. Both clients were told "(red|blue)"/,
-  'two-phase-commit': /^No: n\d.* left in doubt/,
-  'three-phase-commit': /^Yes: n\d collected .* committed without n1/,
+  'two-phase-commit': /^n\d.* left in doubt/,
+  'three-phase-commit': /^n\d collected .* committed without n1/,
   'sharded-commit': /^n[123] (had the decision in its|took over with the coordinator’s) Raft log/,
   'primary-backup': /^The view service n1 noticed that n\d had fallen silent/,
-  pbft: /^Yes: no two backups executed different requests, and n2 /,
-  membership: /^No: n1, n2.* suspected n4, .* until it was heard again/,
+  pbft: /^No two backups executed different requests, and n2 /,
+  membership: /^n1, n2.* suspected n4, .* until it was heard again/,
   'publish-subscribe': /^After the partition, n3 .* fetched/,
-  'lease-lock': /^Its fencing token: n2 rejected n[34]’s token/,
-  'consensus-lock': /^Yes: n\d took over, and its log had the grant to n[56]/,
+  'lease-lock': /^n2 rejected n[34]’s fencing token/,
+  'consensus-lock': /^n\d took over, and its log had the grant to n[56]/,
   dynamo: /^n\d kept the write to k1 as a hint, and handed it to n3/,
   'multi-primary': /the later write won: \d+ was kept, and \d+ was discarded/,
   sharding: /^Only k2 moved to n4\. k1 and k3 stayed/,
-  'erasure-coded': /^Parity replaced it: n\d decoded k\d/,
+  'erasure-coded': /^n\d decoded k\d/,
 }
 
 describe.each(protocolInfos.filter(({ id, sandbox }) => sandbox?.move ?? id in lessons))(

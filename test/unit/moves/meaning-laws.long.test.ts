@@ -3,7 +3,6 @@ import { missedMoves } from '../../../src/core/comparison/row-setup.ts'
 import { adaptedExperiment } from '../../../src/core/experiment/adapted-experiment.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { experimentByMeaning } from '../../../src/core/experiment/run-experiment.ts'
-import { exactExperiment } from '../../../src/core/experiment/run-schedule.ts'
 import { experimentProblem } from '../../../src/core/experiment/validation/experiment-problem.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
 import { protocolInfos } from '../../../src/core/protocol/protocol-infos.ts'
@@ -83,8 +82,14 @@ describe.each(protocolInfos.map(({ id }) => id))('random sandboxes of %s', (prot
       ]
       for (const { experiment, notes, exclusion } of repeats) {
         const place = `seed ${seed}, ${experiment.protocol} with ${experiment.nodes} nodes`
-        const { moveRows, events, fingerprint, hit } = leadersHit(validExperiment(experiment))
-        const exact = validExperiment(exactExperiment(experiment, moveRows))
+        const {
+          experiment: made,
+          moveRows,
+          events,
+          fingerprint,
+          hit,
+        } = leadersHit(validExperiment(experiment))
+        const exact = validExperiment(made)
         expect(simulate(exact).fingerprint, place).toBe(fingerprint)
         const rolesOf = ({ faults }: Experiment) =>
           faults.flatMap(({ roles = {} }) => Object.keys(roles)).length

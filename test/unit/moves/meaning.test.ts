@@ -21,9 +21,8 @@ test.each(['full', 'light'])(
     )!.timeUs
     const experiment = validExperiment({ ...file, recording, faults: [crash] })
     expect(experiment.format).toBe(7)
-    const { moveRows } = simulate(experiment)
     const atMs = (syncUs + 1) / 1000
-    expect(exactExperiment(experiment, moveRows).faults).toEqual([
+    expect(simulate(experiment).experiment.faults).toEqual([
       { kind: 'crash', target: 'coordinator', atMs, untilMs: (syncUs + 200_001) / 1000 },
     ])
   },

@@ -1,5 +1,6 @@
 import { prng } from '../../../src/core/base/prng.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
+import { exactExperiment } from '../../../src/core/experiment/run-schedule.ts'
 import { runSetup } from '../../../src/core/experiment/run-setup.ts'
 import { textbookMoveOf, textbookSandbox } from '../../../src/core/experiment/sandbox.ts'
 import type { FaultAction } from '../../../src/core/model/fault.ts'
@@ -38,6 +39,15 @@ export class Sandbox {
   get leader(): string {
     const claims = this.paced.simulation.view().filter(({ view }) => view?.leads)
     return claims.sort((a, b) => b.view!.epoch - a.view!.epoch)[0]!.node
+  }
+
+  get hasLeader(): boolean {
+    return this.paced.simulation.view().some(({ up, view }) => up && view?.leads)
+  }
+
+  /** Those that the clients have sent. */
+  get operations(): Operation[] {
+    return this.#events.flatMap((event) => (event.kind === 'invoked' ? event.operation : []))
   }
 
   get followers(): string[] {
@@ -81,13 +91,12 @@ export class Sandbox {
   }
 
   makeSuggestedMove(): this {
-    const { moment, actions } = textbookMoveOf(this.#started)!
-    if (moment !== undefined) this.pauseWhen(moment, 10_000)
-    for (const action of actions({ nodes: this.paced.simulation.view(), requestCount: this.#requestCount })) {
-      if ('request' in action) this.send(action.request, action.to)
-      else if ('intervention' in action) this.act(action.intervention)
-      else this.inject(action.fault, action.forMs)
-    }
+    const { simulation } = this.paced
+    this.paced.play(
+      textbookMoveOf(this.#started)!.moves({ nodes: simulation.view(), clientCount: this.#requestCount }),
+    )
+    while (simulation.awaitedMoment !== null || simulation.nextAtUs <= simulation.nowUs + 10)
+      simulation.step()
     return this
   }
 
@@ -100,13 +109,13 @@ export class Sandbox {
   }
 }
 
-/** Up to four moves, at random times or key moments, on random nodes. */
-export function randomSandbox(protocol: string, seed: number): PlayedRun {
+/** Up to four moves, at random times or key moments, on random nodes. `isBusy`: up to six, requests among them, and sooner. */
+export function randomSandbox(protocol: string, seed: number, isBusy = false): PlayedRun {
   const random = prng(seed, 'user')
   const sandbox = new Sandbox(protocol, { seed }).wait(1000)
   const moments = keyMomentsOf(protocolInfoOf({ protocol }))
   const { nodes } = sandbox
-  for (let count = random.integer(1, 4); count > 0; count--) {
+  for (let count = isBusy ? random.integer(3, 6) : random.integer(1, 4); count > 0; count--) {
     if (random.integer(0, 2) === 0) sandbox.pauseWhen(random.pick(moments).id, 400)
     const [node, other] = random.shuffle(nodes) as [string, string]
     const forMs = random.integer(0, 1) === 0 ? random.integer(100, 900) : undefined
@@ -119,6 +128,11 @@ export function randomSandbox(protocol: string, seed: number): PlayedRun {
       () =>
         [...sandbox.paced.simulation.activeFaults.keys()].slice(1, 2).forEach((id) => sandbox.paced.heal(id)),
     ]
+    const operation = sandbox.operations.at(-1)
+    if (isBusy && operation !== undefined) moves.push(() => sandbox.send(operation, node))
+    // The leader is the role that a repeat most often has to wait for.
+    if (isBusy && sandbox.hasLeader)
+      moves.push(() => sandbox.inject({ kind: 'crash', target: sandbox.leader }, forMs))
     random.pick(moves)()
     // Some moves share a pause.
     if (random.integer(0, 3) > 0) sandbox.wait(random.integer(1, 700))
@@ -126,16 +140,18 @@ export function randomSandbox(protocol: string, seed: number): PlayedRun {
   return sandbox.wait(300).finish()
 }
 
-/** Simulates the experiment. `onInjected` sees the cluster before each fault has its effect. */
+/** Simulates the experiment, and returns the run's exact one. `onInjected` sees the cluster before each fault has its effect. */
 export function simulate(
   experiment: Experiment,
   onInjected: (event: TraceEvent & { kind: 'injected' }, simulation: Simulation) => void = () => undefined,
-): Omit<PlayedRun, 'experiment'> & { readonly fingerprint: string } {
+): PlayedRun & { readonly fingerprint: string } {
   const events: TraceEvent[] = []
   const simulation: Simulation = new Simulation(runSetup(experiment), (event) => {
     events.push(event)
     if (event.kind === 'injected') onInjected(event, simulation)
   })
   simulation.run()
-  return { events, moveRows: simulation.takeMoveRows(), fingerprint: simulation.fingerprint }
+  const moveRows = simulation.takeMoveRows()
+  const exact = exactExperiment(experiment, moveRows, simulation.scriptProgress)
+  return { experiment: exact, events, moveRows, fingerprint: simulation.fingerprint }
 }

@@ -9,10 +9,15 @@ test('a live run is shrunk by the meaning of its moves, since the simulator give
   sandbox.partition(['n1'])
   const { experiment, moveRows } = sandbox.wait(2000).finish()
   const { verdicts, measures } = checkExperiment(experiment)
-  // As if the moment had come much later on the real clock: at that time, the partition does no harm.
+  // As if the moment had come much later on the real clock, and at another point of the protocol.
   const atMs = 1000 * experiment.durationSeconds - 1
   const faults = experiment.faults.with(1, { ...experiment.faults[1]!, atMs })
-  const live = { ...experiment, faults, driver: 'live' } as const
+  const live = {
+    ...experiment,
+    faults,
+    durationSeconds: experiment.durationSeconds + 2,
+    driver: 'live',
+  } as const
   const rows = moveRows.map((row) =>
     row.kind === 'fault' && row.isManual ? { ...row, action: faults[1]! } : row,
   )

@@ -56,7 +56,7 @@ test('a sandbox that was finished right after its crash is repeated for long eno
     [0, null],
     [4, null],
   ])
-  const { experiment } = splitRaft()
+  const { experiment } = crashed('raft', ({ leader }) => [leader])
   expect(withRecoveryTime(experiment)).toBe(experiment)
 })
 
@@ -224,7 +224,9 @@ describe('a row says what it could not repeat', () => {
       [5],
       3,
     ).rows
-    expect(row!.exclusion).toBe('In 3 of 3 runs, the moment that a fault waits for never came.')
+    expect(row!.exclusion).toBe(
+      '3 of 3 runs left out “crash of the leader, when a leader is elected”, because the key moment never came.',
+    )
   })
 
   test('more followers than exist', () => {
@@ -235,7 +237,7 @@ describe('a row says what it could not repeat', () => {
       2,
     ).rows
     expect([three!.exclusion, five!.exclusion]).toEqual([
-      'In 2 of 2 runs, a fault was left out, because no node was free in its role.',
+      '2 of 2 runs left out “crash of a follower”, because no node was free in the role.',
       null,
     ])
   })

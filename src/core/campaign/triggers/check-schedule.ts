@@ -54,7 +54,7 @@ export function checkSchedule(
       for (const trigger of triggers) trigger(event)
     },
   })
-  return { ...checked, experiment: exactExperiment(nemesis.recorded, checked.moveRows) }
+  return { ...checked, experiment: exactExperiment(nemesis.recorded, checked.moveRows, checked.script) }
 }
 
 function createTriggers(

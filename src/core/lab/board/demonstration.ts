@@ -8,9 +8,8 @@
  */
 import type { Experiment } from '../../experiment/experiment.ts'
 import type { Reason } from '../../model/display/guide.ts'
-import type { FaultAction, FaultKind } from '../../model/fault.ts'
 import type { NodeId } from '../../model/identity.ts'
-import type { InterventionAction } from '../../model/intervention.ts'
+import type { ScriptMove } from '../../model/meaning.ts'
 import type { Verdict } from '../../model/verdict.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { Language } from '../../text/language.ts'
@@ -18,21 +17,10 @@ import type { HistoryOperation } from '../../trace/history.ts'
 
 type Translated = Readonly<Record<Language, string>>
 
-/** Ends the active faults of that kind, or only those with that target. */
-export interface Healing {
-  readonly fault: FaultKind
-  readonly target?: string
-}
-
-export type ScriptedMove =
-  | { readonly inject: FaultAction }
-  | { readonly heal: Healing }
-  | { readonly act: InterventionAction }
-
 export interface DemonstrationStep {
   /** Shown before the moves. It must be true with the rule and without it. */
   readonly say: Translated
-  readonly moves: readonly ScriptedMove[]
+  readonly moves: readonly ScriptMove[]
   /** The run time until the next pause. */
   readonly runMs: number
   /** The ways in which the step can end, with the rule or without it. The first whose decisions the run has is shown. */
@@ -102,10 +90,6 @@ export interface DemonstrationView extends DemonstrationEntry {
   /** The time of the latest moves. */
   readonly movedUs: number
   readonly outcome: DemonstrationOutcome | null
-}
-
-export function isHealedBy({ fault: kind, target }: Healing, fault: FaultAction): boolean {
-  return fault.kind === kind && (target === undefined || ('target' in fault && fault.target === target))
 }
 
 /** The time at which the run pauses after that many steps: `startMs` for 0, and by default the end of the last step. */

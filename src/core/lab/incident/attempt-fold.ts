@@ -8,12 +8,13 @@ import { unreachable } from '../../base/unreachable.ts'
 import { operationText } from '../../model/display/operation-text.ts'
 import type { ClientId } from '../../model/identity.ts'
 import { isOwnRequest, type InterventionAction } from '../../model/intervention.ts'
+import type { ScriptMove } from '../../model/meaning.ts'
 import { isCommandRejectedNote, isRoleNote } from '../../model/note.ts'
 import type { OperatorAction } from '../../model/operator-action.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { EventKind, EventOf, TraceEvent } from '../../trace/event.ts'
 import { hasDrill, isAllowed } from './actions.ts'
-import type { AttemptMove, AttemptOutcome, AttemptState, GoalState, TakenAction } from './attempt.ts'
+import type { AttemptOutcome, AttemptState, GoalState, TakenAction } from './attempt.ts'
 import { DataAudit, isSameOperation } from './data-audit.ts'
 import type { IncidentGoal, IncidentStep, Replacements } from './incident.ts'
 import { Opening, type MoveEvent } from './opening.ts'
@@ -112,7 +113,7 @@ export class AttemptFold {
   }
 
   /** The moves that the driver must make now, in order. Each is returned once. */
-  takeMoves(): AttemptMove[] {
+  takeMoves(): ScriptMove[] {
     return this.#outcome === null ? this.#moves.takeUnsent() : []
   }
 
@@ -215,7 +216,7 @@ export class AttemptFold {
       this.#decide('fragile', timeUs, textFor(`incident.drill.${failure}`, { seconds }))
     else if (outcome === 'ok' && operation !== null && !this.#isReading && !this.#operator.isBusy) {
       this.#isReading = true
-      this.#moves.order({ kind: 'act', intervention: { kind: 'ask', client, operation } })
+      this.#moves.order({ kind: 'ask', client, operation, atMs: 0 })
     }
   }
 

@@ -1,7 +1,5 @@
 /** The state of an attempt at an incident, as its trace shows it. */
-import type { Fault } from '../../model/fault.ts'
 import type { NodeId } from '../../model/identity.ts'
-import type { InterventionAction } from '../../model/intervention.ts'
 import type { OperatorAction } from '../../model/operator-action.ts'
 import type { CatalogueText } from '../../text/catalogue-text.ts'
 import type { IncidentGoal, Replacements, WayOutcome } from './incident.ts'
@@ -55,9 +53,3 @@ export interface AttemptFacts {
   readonly servedAfterMs: number | null
   readonly leader: NodeId | null
 }
-
-/** A call that the driver of an attempt must make on its run. */
-export type AttemptMove =
-  | { readonly kind: 'inject'; readonly fault: Fault }
-  | { readonly kind: 'heal'; readonly fault: string }
-  | { readonly kind: 'act'; readonly intervention: InterventionAction }

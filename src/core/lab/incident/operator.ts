@@ -5,6 +5,7 @@ import { configProblem } from '../../experiment/validation/config-problem.ts'
 import { kindOfFault } from '../../fault/kinds/index.ts'
 import type { FaultKind } from '../../model/fault.ts'
 import { nodeIds, type NodeId } from '../../model/identity.ts'
+import type { ScriptMove } from '../../model/meaning.ts'
 import { isCommandRejectedNote } from '../../model/note.ts'
 import type { OperatorAction } from '../../model/operator-action.ts'
 import { leaderWord } from '../../protocol/_parts/leader-word.ts'
@@ -13,7 +14,7 @@ import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import { clusterAfter, clusterAtStart, leaderOf, type ClusterAtTime } from '../../trace/playback.ts'
-import type { AttemptMove, TakenAction } from './attempt.ts'
+import type { TakenAction } from './attempt.ts'
 import { goneAt, type IncidentStep, type Replacements } from './incident.ts'
 import type { OrderedMoves } from './ordered-moves.ts'
 
@@ -156,10 +157,11 @@ export class Operator {
     this.#stops.delete(node)
     const shutdown = yield* this.#inject(kind === 'replace-empty' ? 'wipe' : 'crash', node)
     const untilUs = this.#nowUs + downtimeUs
-    if (stop !== undefined) yield* this.#make({ kind: 'heal', fault: stop })
-    if (kind !== 'restart') for (const { fault } of defects) yield* this.#make({ kind: 'heal', fault })
+    if (stop !== undefined) yield* this.#make({ kind: 'heal', fault: stop, atMs: 0 })
+    if (kind !== 'restart')
+      for (const { fault } of defects) yield* this.#make({ kind: 'heal', fault, atMs: 0 })
     while (this.#nowUs < untilUs) yield
-    this.#moves.order({ kind: 'heal', fault: shutdown })
+    this.#moves.order({ kind: 'heal', fault: shutdown, atMs: 0 })
     const result = yield* this.#awaitResult((event) =>
       event.kind === 'started' && event.node === node ? this.#done(kind, { node }) : null,
     )
@@ -188,7 +190,7 @@ export class Operator {
     if (kind === 'add-node' && reason !== null) return this.#refused('rejected', { reason })
     this.#commandCount++
     if (kind === 'remove') yield* this.#inject('remove-member', node)
-    else yield* this.#make({ kind: 'act', intervention: { kind: 'addNode', node } })
+    else yield* this.#make({ kind: 'addNode', node, atMs: 0 })
     const result = yield* this.#awaitResult((event) =>
       event.kind === 'noted' && event.node === leader && event.note.kind === 'configured'
         ? this.#done(kind, { node, leader })
@@ -205,17 +207,17 @@ export class Operator {
       this.#info,
     )
     if (reason !== null) return this.#refused('rejected', { reason })
-    yield* this.#make({ kind: 'act', intervention: { kind: 'configure', config } })
+    yield* this.#make({ kind: 'configure', config, atMs: 0 })
     return this.#done('set')
   }
 
   /** Returns the fault's id. */
   *#inject(kind: NodeFaultKind, target: NodeId): Procedure<string> {
-    yield* this.#make({ kind: 'inject', fault: { kind, target, atMs: this.#nowUs / 1000, untilMs: null } })
+    yield* this.#make({ kind, target, atMs: 0, untilMs: null })
     return this.#cluster.faults.at(-1)!.fault
   }
 
-  *#make(move: AttemptMove): Procedure<void> {
+  *#make(move: ScriptMove): Procedure<void> {
     this.#moves.order(move)
     while (this.#moves.isAwaited(move)) yield
   }

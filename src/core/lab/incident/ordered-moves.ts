@@ -1,24 +1,24 @@
 import { canonicalJson } from '../../base/canonical-json.ts'
 import type { Json } from '../../base/json.ts'
-import type { AttemptMove } from './attempt.ts'
+import { isFaultMove, type ScriptMove } from '../../model/meaning.ts'
 import type { MoveEvent } from './opening.ts'
 
 /** The moves that an attempt has asked of its driver. Its trace may have these and no others. */
 export class OrderedMoves {
-  readonly #unsent: AttemptMove[] = []
-  readonly #unseen = new Set<AttemptMove>()
+  readonly #unsent: ScriptMove[] = []
+  readonly #unseen = new Set<ScriptMove>()
 
-  order(move: AttemptMove): void {
+  order(move: ScriptMove): void {
     this.#unsent.push(move)
     this.#unseen.add(move)
   }
 
   /** Returns each move once, unless the trace already has it. */
-  takeUnsent(): AttemptMove[] {
+  takeUnsent(): ScriptMove[] {
     return this.#unsent.splice(0).filter((move) => this.#unseen.has(move))
   }
 
-  isAwaited(move: AttemptMove): boolean {
+  isAwaited(move: ScriptMove): boolean {
     return this.#unseen.has(move)
   }
 
@@ -29,18 +29,17 @@ export class OrderedMoves {
   }
 }
 
-function isEventOf(move: AttemptMove, event: MoveEvent): boolean {
+function isEventOf(move: ScriptMove, event: MoveEvent): boolean {
   if (move.kind === 'heal') return event.kind === 'healed' && event.fault === move.fault
-  if (move.kind === 'act')
+  if (isFaultMove(move))
     return (
-      event.kind === 'intervened' &&
-      canonicalJson(event.deed as Json) === canonicalJson(move.intervention as Json)
+      event.kind === 'injected' &&
+      event.faultKind === move.kind &&
+      'target' in move &&
+      event.targets.join() === move.target
     )
-  const { fault } = move
   return (
-    event.kind === 'injected' &&
-    event.faultKind === fault.kind &&
-    'target' in fault &&
-    event.targets.join() === fault.target
+    event.kind === 'intervened' &&
+    canonicalJson({ ...event.deed, atMs: move.atMs } as Json) === canonicalJson(move as unknown as Json)
   )
 }

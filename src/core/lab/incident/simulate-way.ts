@@ -1,13 +1,12 @@
 /** Simulates an attempt at an incident, with the fold that drives a live one. */
-import { withAnotherNode } from '../../experiment/added-nodes.ts'
-import { withFormat } from '../../experiment/experiment-format.ts'
 import type { Experiment } from '../../experiment/experiment.ts'
+import { exactExperiment } from '../../experiment/run-schedule.ts'
 import { runSetup } from '../../experiment/run-setup.ts'
+import type { ScriptMove } from '../../model/meaning.ts'
 import type { OperatorAction } from '../../model/operator-action.ts'
 import { Simulation } from '../../simulator/simulation.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { AttemptFold } from './attempt-fold.ts'
-import type { AttemptMove } from './attempt.ts'
 import type { IncidentStep } from './incident.ts'
 import type { EndedAttempt } from './recorded-attempt.ts'
 
@@ -57,7 +56,7 @@ export class SimulatedAttempt {
   readonly fold: AttemptFold
   readonly #simulation: Simulation
   readonly #events: TraceEvent[] = []
-  #experiment: Experiment
+  readonly #experiment: Experiment
 
   constructor(step: IncidentStep, seed?: number) {
     this.fold = new AttemptFold(step)
@@ -71,7 +70,7 @@ export class SimulatedAttempt {
   }
 
   take(action: OperatorAction): void {
-    this.make({ kind: 'act', intervention: { kind: 'operate', action } })
+    this.make({ kind: 'operate', action, atMs: 0 })
   }
 
   wait(forMs: number, isOver = (): boolean => false): void {
@@ -83,28 +82,8 @@ export class SimulatedAttempt {
     }
   }
 
-  make(move: AttemptMove): void {
-    if (this.fold.outcome !== null) return
-    const [simulation, before] = [this.#simulation, this.#experiment]
-    const atMs = simulation.nowUs / 1000
-    if (move.kind === 'inject') {
-      const fault = { ...move.fault, atMs }
-      this.#experiment = { ...before, faults: [...before.faults, fault] }
-      simulation.inject(fault)
-    } else if (move.kind === 'heal') {
-      const healed = JSON.stringify(simulation.activeFaults.get(move.fault)?.fault)
-      const faults = before.faults.map((one) =>
-        JSON.stringify(one) === healed ? { ...one, untilMs: atMs } : one,
-      )
-      this.#experiment = { ...before, faults }
-      simulation.heal(move.fault)
-    } else {
-      const { intervention } = move
-      const grown =
-        intervention.kind === 'addNode' ? withAnotherNode(before, simulation.setup.protocol) : before
-      this.#experiment = { ...grown, deeds: [...(before.deeds ?? []), { ...intervention, atMs }] }
-      simulation.act(intervention)
-    }
+  make(move: ScriptMove): void {
+    if (this.fold.outcome === null) this.#simulation.play([move])
   }
 
   finish(): SimulatedWay {
@@ -113,7 +92,8 @@ export class SimulatedAttempt {
     this.#simulation.finish()
     this.#simulation.run()
     this.#simulation.release()
-    const experiment = withFormat({ ...this.#experiment, durationSeconds: nowUs / 1_000_000 })
+    const exact = exactExperiment(this.#experiment, this.#simulation.takeMoveRows())
+    const experiment = { ...exact, durationSeconds: nowUs / 1_000_000 }
     return { experiment, events: this.#events, state: { ...this.fold.state, outcome } }
   }
 }

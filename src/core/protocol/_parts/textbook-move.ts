@@ -1,23 +1,17 @@
 /**
  * A protocol's textbook move is the classic fault to try on it, such as a crash of the coordinator after the votes. The
- * user makes it with one button. The run first goes on to a key moment, a named point of the protocol, and pauses there.
+ * user makes it with one button, and the driver runs its script.
  */
 import type { ViewedNode } from '../../model/display/open-decrees.ts'
 import type { FaultAction } from '../../model/fault.ts'
 import type { NodeId } from '../../model/identity.ts'
-import type { InterventionAction } from '../../model/intervention.ts'
+import type { Meaning, ScheduledMove } from '../../model/meaning.ts'
 import type { Note } from '../../model/effect.ts'
 import type { Operation } from '../../model/operation.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { HistoryOperation } from '../../trace/history.ts'
 import { namesText } from './guide.ts'
 import type { notesOf } from './key-figure.ts'
-
-/** One part of the move: a fault, a request or an intervention. A fault without `forMs` lasts until the user heals it. */
-export type TextbookAction =
-  | { readonly fault: FaultAction; readonly forMs?: number }
-  | { readonly request: Operation; readonly to: NodeId }
-  | { readonly intervention: InterventionAction }
 
 /** The recording around a move, up to the user's next one. */
 export interface PlayedMove<N extends Note = Note> {
@@ -26,7 +20,7 @@ export interface PlayedMove<N extends Note = Note> {
   readonly after: ReturnType<typeof notesOf<N>>
   /** The move's own requests. */
   readonly requests: readonly HistoryOperation[]
-  /** The nodes when the move was made, and now. */
+  /** The nodes at the click, and now. */
   readonly nodesBefore: readonly ViewedNode[]
   readonly nodes: readonly ViewedNode[]
 }
@@ -36,22 +30,30 @@ export interface PlayedMove<N extends Note = Note> {
  * `textbook.<protocol>.watch`.
  */
 export interface TextbookMove<N extends Note = Note> {
-  /** The id of the key moment to wait for. Without one, the move is made at once. */
-  readonly moment?: string
   /**
-   * The actions, which are all made in one pause. `requestCount` is the number of the user's earlier requests, from which
-   * a move can derive keys and values that are not used yet.
+   * The script, which is built when the user clicks. `clientCount` is the highest number of the user's clients, from which
+   * a move derives clients, keys and values that are not used yet.
    */
-  readonly actions: (cluster: {
+  readonly moves: (cluster: {
     readonly nodes: readonly ViewedNode[]
-    readonly requestCount: number
-  }) => readonly TextbookAction[]
+    readonly clientCount: number
+  }) => readonly ScheduledMove[]
   /** Answers the question from what was recorded, in the past tense. Null until the recording has the answer. */
   outcome(played: PlayedMove<N>): CatalogueText | null
 }
 
-export function crashLeader(): TextbookAction[] {
-  return [{ fault: { kind: 'crash', target: 'leader' } }]
+/** A fault that lasts this long, or else until the user heals it. */
+export function fault(action: FaultAction & Meaning, forMs: number | null = null): ScheduledMove {
+  return { ...action, atMs: 0, untilMs: forMs }
+}
+
+/** A request of the user's own client with that number. */
+export function request(number: number, operation: Operation, node: NodeId): ScheduledMove {
+  return { kind: 'ask', client: `u${number}`, operation, node, once: true, byUser: true, atMs: 0 }
+}
+
+export function crashLeader(atMoment?: string): TextbookMove['moves'] {
+  return () => [fault({ kind: 'crash', target: 'leader', ...(atMoment && { atMoment }) })]
 }
 
 /** `n2, n3 and n4`, each once. */

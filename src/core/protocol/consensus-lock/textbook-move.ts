@@ -4,8 +4,7 @@ import { crashLeader, type TextbookMove } from '../_parts/textbook-move.ts'
 import type { LockNote } from './messages.ts'
 
 export const textbookMove: TextbookMove<LockNote> = {
-  moment: 'lockGranted',
-  actions: crashLeader,
+  moves: crashLeader('lockGranted'),
   outcome({ before, after }) {
     const grant = before('granted').at(-1)?.note
     const node = after('tookOver')[0]?.node

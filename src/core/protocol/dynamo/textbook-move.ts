@@ -1,12 +1,12 @@
 /** A write to a crashed replica is kept as a hint, and handed off after its restart. */
 import { textFor } from '../../text/catalogue-text.ts'
-import type { TextbookMove } from '../_parts/textbook-move.ts'
+import { fault, request, type TextbookMove } from '../_parts/textbook-move.ts'
 import type { DynamoNote } from './messages.ts'
 
 export const textbookMove: TextbookMove<DynamoNote> = {
-  actions: ({ requestCount }) => [
-    { fault: { kind: 'crash', target: 'n3' }, forMs: 1000 },
-    { request: { f: 'write', key: 'k1', value: 1001 + requestCount }, to: 'n1' },
+  moves: ({ clientCount }) => [
+    fault({ kind: 'crash', target: 'n3' }, 1000),
+    request(clientCount + 1, { f: 'write', key: 'k1', value: 1001 + clientCount }, 'n1'),
   ],
   outcome({ after }) {
     const isOwn = ({ note }: { note: { key: string; owner: string } }): boolean =>

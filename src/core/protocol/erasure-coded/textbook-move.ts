@@ -1,12 +1,12 @@
 /** A data node crashes, and a read decodes its value with parity. */
 import { textFor } from '../../text/catalogue-text.ts'
-import type { TextbookMove } from '../_parts/textbook-move.ts'
+import { fault, request, type TextbookMove } from '../_parts/textbook-move.ts'
 import type { ErasureNote } from './messages.ts'
 
 export const textbookMove: TextbookMove<ErasureNote> = {
-  actions: ({ nodes }) => [
-    { fault: { kind: 'crash', target: 'n1' } },
-    { request: { f: 'read', key: Object.keys(nodes[1]?.view?.store ?? {})[0] ?? 'k1' }, to: 'n2' },
+  moves: ({ nodes, clientCount }) => [
+    fault({ kind: 'crash', target: 'n1' }),
+    request(clientCount + 1, { f: 'read', key: Object.keys(nodes[1]?.view?.store ?? {})[0] ?? 'k1' }, 'n2'),
   ],
   outcome({ after, requests: [read] }) {
     if (read?.outcome !== 'ok' || !('key' in read.operation)) return null

@@ -1,10 +1,10 @@
 /** A node is paused, and the others suspect it as they would a crashed one. */
 import { textFor } from '../../text/catalogue-text.ts'
-import { listOf, type TextbookMove } from '../_parts/textbook-move.ts'
+import { fault, listOf, type TextbookMove } from '../_parts/textbook-move.ts'
 import type { MembershipNote } from './messages.ts'
 
 export const textbookMove: TextbookMove<MembershipNote> = {
-  actions: () => [{ fault: { kind: 'pause', target: 'n4' }, forMs: 1500 }],
+  moves: () => [fault({ kind: 'pause', target: 'n4' }, 1500)],
   outcome({ after }) {
     const nodes = [
       ...new Set(after('detector-silent').flatMap(({ node, note }) => (note.peer === 'n4' ? node : []))),

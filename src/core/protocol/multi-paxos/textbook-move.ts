@@ -4,8 +4,7 @@ import { crashLeader, type TextbookMove } from '../_parts/textbook-move.ts'
 import type { PaxosNote } from './messages.ts'
 
 export const textbookMove: TextbookMove<PaxosNote> = {
-  moment: 'commandExecuted',
-  actions: crashLeader,
+  moves: crashLeader('commandExecuted'),
   outcome({ before, after }) {
     const slot = before('executed').at(-1)?.note.slots.at(-1)
     const node = after('role').find(({ note }) => note.leads)?.node

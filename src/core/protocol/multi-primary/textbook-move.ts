@@ -1,13 +1,13 @@
 /** Both sides of a partition accept a write to one key, and last-writer-wins discards one. */
 import { textFor } from '../../text/catalogue-text.ts'
-import type { TextbookMove } from '../_parts/textbook-move.ts'
+import { fault, request, type TextbookMove } from '../_parts/textbook-move.ts'
 import type { MultiPrimaryNote } from './messages.ts'
 
 export const textbookMove: TextbookMove<MultiPrimaryNote> = {
-  actions: ({ requestCount }) => [
-    { fault: { kind: 'partition', shape: 'isolate', target: 'n1', clients: 'everywhere' }, forMs: 1000 },
-    { request: { f: 'write', key: 'k1', value: 1001 + requestCount }, to: 'n1' },
-    { request: { f: 'write', key: 'k1', value: 1002 + requestCount }, to: 'n2' },
+  moves: ({ clientCount }) => [
+    fault({ kind: 'partition', shape: 'isolate', target: 'n1', clients: 'everywhere' }, 1000),
+    request(clientCount + 1, { f: 'write', key: 'k1', value: 1001 + clientCount }, 'n1'),
+    request(clientCount + 2, { f: 'write', key: 'k1', value: 1002 + clientCount }, 'n2'),
   ],
   outcome({ after, requests }) {
     const own = requests.flatMap(({ operation }) =>

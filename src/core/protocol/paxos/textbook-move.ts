@@ -1,12 +1,12 @@
 /** Two proposers compete for one decree, and both clients are told the value that is chosen. */
 import { textFor } from '../../text/catalogue-text.ts'
-import type { TextbookMove } from '../_parts/textbook-move.ts'
+import { request, type TextbookMove } from '../_parts/textbook-move.ts'
 import type { PaxosNote } from './messages.ts'
 
 export const textbookMove: TextbookMove<PaxosNote> = {
-  actions: ({ requestCount }) => [
-    { request: { f: 'propose', key: `p${requestCount + 1}`, value: 'blue' }, to: 'n1' },
-    { request: { f: 'propose', key: `p${requestCount + 1}`, value: 'red' }, to: 'n2' },
+  moves: ({ clientCount }) => [
+    request(clientCount + 1, { f: 'propose', key: `p${clientCount + 1}`, value: 'blue' }, 'n1'),
+    request(clientCount + 2, { f: 'propose', key: `p${clientCount + 1}`, value: 'red' }, 'n2'),
   ],
   outcome({ after, requests }) {
     if (requests.length < 2 || requests.some(({ outcome }) => outcome !== 'ok')) return null

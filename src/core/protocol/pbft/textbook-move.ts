@@ -1,10 +1,10 @@
 /** The primary equivocates. The backups execute nothing different, and change the view. */
 import { textFor } from '../../text/catalogue-text.ts'
-import type { TextbookMove } from '../_parts/textbook-move.ts'
+import { fault, type TextbookMove } from '../_parts/textbook-move.ts'
 import type { PbftNote } from './messages.ts'
 
 export const textbookMove: TextbookMove<PbftNote> = {
-  actions: () => [{ fault: { kind: 'byzantine', target: 'leader', behaviour: 'equivocate' } }],
+  moves: () => [fault({ kind: 'byzantine', target: 'leader', behaviour: 'equivocate' })],
   outcome({ after, nodesBefore }) {
     const liar = nodesBefore.find(({ view }) => view?.leads)?.node
     const digests = new Map<number, string>()

@@ -4,7 +4,7 @@ import { crashLeader, listOf, type TextbookMove } from '../_parts/textbook-move.
 import type { PrimaryBackupNote } from './messages.ts'
 
 export const textbookMove: TextbookMove<PrimaryBackupNote> = {
-  actions: crashLeader,
+  moves: crashLeader(),
   outcome({ after }) {
     const viewed = after('viewed').find(({ note }) =>
       after('tookOver').some(({ node }) => node === note.view.primary),

@@ -1,13 +1,13 @@
 /** A subscriber misses messages in a partition, and fetches them afterwards. */
 import { textFor } from '../../text/catalogue-text.ts'
 import { sum } from '../_parts/key-figure.ts'
-import type { TextbookMove } from '../_parts/textbook-move.ts'
+import { fault, request, type TextbookMove } from '../_parts/textbook-move.ts'
 import type { PubSubNote } from './messages.ts'
 
 export const textbookMove: TextbookMove<PubSubNote> = {
-  actions: ({ requestCount }) => [
-    { fault: { kind: 'partition', shape: 'isolate', target: 'n3', clients: 'everywhere' }, forMs: 1000 },
-    { request: { f: 'append', key: 't1', value: 1_000_001 + requestCount }, to: 'n1' },
+  moves: ({ clientCount }) => [
+    fault({ kind: 'partition', shape: 'isolate', target: 'n3', clients: 'everywhere' }, 1000),
+    request(clientCount + 1, { f: 'append', key: 't1', value: 1_000_001 + clientCount }, 'n1'),
   ],
   outcome({ after }) {
     const fetches = after('caughtUp').filter(({ node }) => node === 'n3')

@@ -45,7 +45,11 @@ export function explain(fact: Note, node: NodeId): CatalogueText | null {
       return textFor(key, { node, configuration: configurationText(note.configuration) })
     }
     case 'changeRefused':
-      return textFor('raft.note.changeRefused', { node, reason: `raft.refusal.${note.reason}` })
+      return textFor('raft.note.changeRefused', {
+        node,
+        member: note.node ?? 'none',
+        reason: `raft.refusal.${note.reason}`,
+      })
     case 'transferStarted':
       return textFor('raft.note.transferStarted', { node, to: note.to })
     case 'transferEnded':

@@ -4,8 +4,7 @@ import { crashLeader, type TextbookMove } from '../_parts/textbook-move.ts'
 import type { RaftNote } from './messages.ts'
 
 export const textbookMove: TextbookMove<RaftNote> = {
-  moment: 'entryCommitted',
-  actions: crashLeader,
+  moves: crashLeader('entryCommitted'),
   outcome({ before, after }) {
     const entry = before('committed').findLast(({ note }) => note.counted)?.note
     const elected = after('role').find(({ note }) => note.leads)

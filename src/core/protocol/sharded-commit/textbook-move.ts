@@ -5,8 +5,7 @@ import { coordinatorName } from './membership.ts'
 import type { ShardedNote } from './messages.ts'
 
 export const textbookMove: TextbookMove<ShardedNote> = {
-  moment: 'decisionReplicated',
-  actions: crashLeader,
+  moves: crashLeader('decisionReplicated'),
   outcome({ before, after }) {
     const txid = before('decided').findLast(({ note }) => note.at === 'coordinator')?.note.txid
     const ended = after('ended').find(({ note }) => note.txid === txid)

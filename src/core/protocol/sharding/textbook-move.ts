@@ -5,7 +5,7 @@ import { listOf, type TextbookMove } from '../_parts/textbook-move.ts'
 import type { ShardingNote } from './messages.ts'
 
 export const textbookMove: TextbookMove<ShardingNote> = {
-  actions: () => [{ intervention: { kind: 'addNode', node: 'n4', beside: 'n1' } }],
+  moves: () => [{ kind: 'addNode', node: 'n4', beside: 'n1', atMs: 0 }],
   outcome({ after, nodesBefore, nodes }) {
     const count = after('measured')[0]?.note.moved
     // The first node is the controller, whose store lists the configurations.

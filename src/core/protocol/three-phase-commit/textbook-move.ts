@@ -4,8 +4,7 @@ import { crashLeader, listOf, type TextbookMove } from '../_parts/textbook-move.
 import type { ThreePhaseNote } from './messages.ts'
 
 export const textbookMove: TextbookMove<ThreePhaseNote> = {
-  moment: 'decisionOnDisk',
-  actions: crashLeader,
+  moves: crashLeader('decisionOnDisk'),
   outcome({ after }) {
     const first = after('decided').find(({ note }) => note.by === 'termination')
     if (first === undefined) return null

@@ -4,8 +4,7 @@ import { crashLeader, listOf, type TextbookMove } from '../_parts/textbook-move.
 import type { TwoPhaseNote } from './messages.ts'
 
 export const textbookMove: TextbookMove<TwoPhaseNote> = {
-  moment: 'decisionOnDisk',
-  actions: crashLeader,
+  moves: crashLeader('decisionOnDisk'),
   outcome({ after }) {
     const blocked = [...new Set(after('blocked').map(({ node }) => node))].sort()
     if (blocked.length === 0) return null

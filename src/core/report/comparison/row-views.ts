@@ -170,10 +170,9 @@ function noteOf(row: ComparisonRow, own: ComparisonRow, language: Language): str
     (setup?.hits ?? []).map((hit) => formatText(hit, language, { initial: 'upper' }))
   const { setup, missesFault, isOwn } = row
   const ownHits = hitsOf(own)
-  const notes = (setup?.notes ?? []).map((note) => formatText(note, language)).join()
-  const isSaid = (hit: string): boolean =>
-    ownHits.includes(hit) || hit.match(/\bn\d+\b/g)?.every((node) => notes.includes(node)) === true
-  const hits = isOwn === true || missesFault ? [] : hitsOf(row).filter((hit) => !isSaid(hit))
+  const isSaid = (hit: string, i: number): boolean =>
+    ownHits.includes(hit) || setup?.notedHits?.includes(i) === true
+  const hits = isOwn === true || missesFault ? [] : hitsOf(row).filter((hit, i) => !isSaid(hit, i))
   const reason = setup?.exclusion ?? textFor('comparison.row.missesFault')
   const texts = [
     ...(missesFault ? [textFor('repeat.excluded', { reason })] : []),

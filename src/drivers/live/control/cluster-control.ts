@@ -49,10 +49,11 @@ import { postponementUs } from '../../../core/model/clients/client-contract.ts'
 import { problemAt, textFor } from '../../../core/text/catalogue-text.ts'
 import { UserError } from '../../../contract/user-error.ts'
 import type { MoveLog, MoveReport } from '../../../core/trace/move-log.ts'
-import { receiverOf } from '../../../core/trace/move-row.ts'
-import { hasMeaning, isFaultMove, type ScheduledMove } from '../../../core/model/meaning.ts'
+import { receiverOf, type IdentifiedIntervention } from '../../../core/trace/move-row.ts'
+import { hasMeaning, isFaultMove, type ScheduledMove, type ScriptMove } from '../../../core/model/meaning.ts'
 import type { RunningCluster } from '../../../core/driver/role-binder.ts'
-import { MeaningController } from './meaning-controller.ts'
+import { scriptedHealsOf, type DueMove } from '../../../core/driver/script.ts'
+import { ScriptController, type Turn } from './script-controller.ts'
 
 /** A slowed run sends only one in this many frames while nothing happens, because frames are most of its CPU time. */
 const quietFrameStride = 4
@@ -87,7 +88,7 @@ export class ClusterControl implements Calls {
   readonly #faults: FaultController
   readonly #interventions: InterventionController
   readonly #settings: SettingsController
-  readonly #meanings: MeaningController
+  readonly #scripts: ScriptController
   readonly #disks: ClusterDisks
   readonly #keys: ReturnType<typeof keysOfRun>
   readonly #handles: NodeHandle[]
@@ -105,6 +106,8 @@ export class ClusterControl implements Calls {
   #heldCount = 0
   #phase: LiveFrame['phase'] = 'running'
   #finishedUs: number | undefined
+  /** The time at which the workload began, less the one at which it was to. */
+  #lagUs = 0
   #ending: Promise<void> | null = null
 
   constructor(data: ClusterData, report: (report: ClusterReport) => void) {
@@ -188,17 +191,14 @@ export class ClusterControl implements Calls {
       emit: (event, move) => emit(event, move && { move: identify(move), result: { kind: 'applied' } }),
       postToSwitch,
     })
-    this.#meanings = new MeaningController({
+    this.#scripts = new ScriptController({
       data,
       clock,
       halt,
       alarms: this.#alarms,
       cluster: () => this.#runningCluster(),
       pausedAt: () => this.#pace.pausedAt,
-      make: ({ move, origin }) =>
-        isFaultMove(move)
-          ? this.#faults.settled(this.#faults.inject(move, 'schedule', () => origin))
-          : this.#interventions.actWhenDue(move, origin),
+      make: (take, turn) => this.#makeScripted(take, turn),
     })
     while (this.#handles.length < (data.continuation?.cluster.nodes.length ?? 0))
       this.#handles.push(this.#createNodeHandle(this.#handles.length, gate))
@@ -206,16 +206,25 @@ export class ClusterControl implements Calls {
 
   /** Resolves when every node is up and the clients have started. */
   async open(): Promise<void> {
-    const { continuation: from, durationUs } = this.#data
+    const { continuation: from } = this.#data
     const { faults, deeds = [], protocol } = this.#data
-    if (faults.some(hasMeaning) || deeds.some(hasMeaning)) await this.#meanings.load()
+    if (faults.some(hasMeaning) || deeds.some(hasMeaning) || scriptedHealsOf(from).length > 0)
+      await this.#scripts.load()
     // While the nodes start, so that the user's first move need not wait.
-    else if (protocol.isWatched === true) void this.#meanings.load()
+    else if (protocol.isWatched === true) void this.#scripts.load()
     await (from === undefined ? this.#begin() : this.#continueFrom(from))
     void dropSpares()
     this.#prepareRestarts()
-    this.#endAfter(durationUs - (from?.atUs ?? 0), () => this.#finishWorkload())
+    this.#lagUs = this.#clock.nowUs() - (from?.atUs ?? 0)
+    this.#armEnd()
     this.#frames.start()
+  }
+
+  /** Ends the workload on time. A move that waits changes that time. */
+  #armEnd(): void {
+    this.#endAlarm.cancelAll()
+    const endUs = this.#scripts.progress?.endUs ?? this.#data.durationUs
+    this.#endAlarm.at(endUs + this.#lagUs, () => void this.#finishWorkload())
   }
 
   /** Makes the frames of a resting cluster follow at once. */
@@ -247,7 +256,7 @@ export class ClusterControl implements Calls {
     this.#clients.post({ kind: 'begin' })
     this.#faults.schedule(fixedOf(this.#data.faults))
     this.#interventions.schedule(deeds)
-    this.#meanings.schedule([...this.#data.faults, ...(this.#data.deeds ?? [])])
+    this.#scripts.schedule([...this.#data.faults, ...(this.#data.deeds ?? [])])
   }
 
   async #continueFrom(from: Continuation): Promise<void> {
@@ -266,7 +275,7 @@ export class ClusterControl implements Calls {
     if (configureClients !== null) this.#clients.post(configureClients)
     this.#clients.post({ kind: 'continue', clients, applied })
     this.#faults.schedule(fixedOf(dueFaults))
-    this.#meanings.schedule([...dueFaults, ...dueInterventions])
+    this.#scripts.schedule([...dueFaults, ...dueInterventions])
     await this.#interventions.continueFrom({ ...from, dueInterventions: fixedOf(dueInterventions) })
   }
 
@@ -286,7 +295,7 @@ export class ClusterControl implements Calls {
   async #onHeld(node: NodeId, moments: readonly string[]): Promise<void> {
     if (!this.#pace.onHeld(moments.length === 0 ? null : { node, moments })) return
     this.#heldCount++
-    await this.#meanings.onReached(node, moments)
+    await this.#scripts.onReached(node, moments)
     this.#heldCount--
     this.#endInterruption()
   }
@@ -327,9 +336,9 @@ export class ClusterControl implements Calls {
             textFor('experiment.endNotAfterStart', { endSeconds: untilMs / 1000, startSeconds: atMs / 1000 }),
           ),
         )
-      return this.#faults.inject(fault, 'user', (injected) => this.#meanings.originOf(fault, injected))
+      return this.#faults.inject(fault, 'user', (injected) => this.#scripts.originOf(fault, injected))
     }
-    return this.#moves.make(inject, { prepare: () => this.#meanings.load() })
+    return this.#moves.make(inject, { prepare: () => this.#scripts.load() })
   }
 
   heal(id: string): Promise<void> {
@@ -341,7 +350,7 @@ export class ClusterControl implements Calls {
     const forbidsStep = 'message' in intervention
     return this.#moves.make(() => this.#act(intervention, pausedState), {
       forbidsStep,
-      prepare: () => this.#meanings.load(),
+      prepare: () => this.#scripts.load(),
     })
   }
 
@@ -353,21 +362,60 @@ export class ClusterControl implements Calls {
       kind: 'intervention',
       action,
       isManual: true,
-      ...this.#meanings.originOf(action),
+      ...this.#scripts.originOf(action),
     })
     this.#merger.expectResult(move.id)
     const result = await this.#interventions.act(move, pausedState)
     if (result.kind === 'refused')
       throw new UserError(textFor('run.interventionHadNoEffect', { reason: result.reason }))
+    this.#onPosted(move)
+    return { ...result.intervention, atMs }
+  }
+
+  play(moves: readonly ScriptMove[], pausedState: PausedState | null): Promise<void> {
+    if (this.#phase !== 'running') throw new UserError(textFor('run.workloadEnded'))
+    return this.#scripts.play(moves, pausedState)
+  }
+
+  /** A step would end the hold at a key moment. The run stays held until the nodes that are hit have settled. */
+  async #makeScripted(take: () => readonly DueMove[], { isHeld, next, pausedState }: Turn): Promise<void> {
+    const ids: string[] = []
+    const make = async (): Promise<void> => {
+      if (this.#phase !== 'running') return
+      const { progress } = this.#scripts
+      const moves = take()
+      if (this.#scripts.progress?.endUs !== progress?.endUs) this.#armEnd()
+      for (const { move, cause, originOf, onInjected } of moves) {
+        if (move.kind === 'heal')
+          await this.#faults.heal(move.fault, cause).then(() => this.#faults.counted())
+        else if (isFaultMove(move)) ids.push(this.#faults.inject(move, cause, originOf, onInjected))
+        else {
+          const row = {
+            kind: 'intervention',
+            action: move,
+            isManual: cause === 'user',
+            ...originOf(),
+          } as const
+          const identified = this.#merger.moves.identify(row)
+          this.#merger.expectResult(identified.id)
+          await this.#interventions.actWhenDue(identified, pausedState)
+          this.#onPosted(identified)
+        }
+      }
+    }
+    await this.#moves.make(make, { forbidsStep: isHeld || next?.kind === 'handle' })
+    if (isHeld) await Promise.all(ids.map((id) => this.#faults.settled(id)))
+  }
+
+  #onPosted(move: IdentifiedIntervention): void {
     const receiver = receiverOf(move)
-    const node = receiver === null ? null : this.#handle(receiver)
+    const node = this.#handles.find(({ id }) => id === receiver) ?? null
     const canRecord = (): boolean =>
       this.#phase === 'running' && (node === null || (node.isUp && !node.isPaused))
     this.#moves.onPosted({
       isAwaited: () => canRecord() && this.#merger.lacksResult(),
       needsTurn: node !== null,
     })
-    return { ...result.intervention, atMs }
   }
 
   async inFlight(pausedState: PausedState | null): Promise<InFlight> {
@@ -392,7 +440,7 @@ export class ClusterControl implements Calls {
     if (this.#phase !== 'running') return
     this.#phase = 'finishing'
     this.#pace.pauseWhen(null)
-    this.#meanings.cancel()
+    this.#scripts.end()
     this.#pace.pauseAt(null)
     this.resume()
     for (const handle of this.#handles) handle.pollFile('always')
@@ -518,7 +566,8 @@ export class ClusterControl implements Calls {
       finishedUs: this.#finishedUs,
       isHalted: this.#merger.isQuiescent && !this.#pace.isInterrupted,
       isStepping: this.#shared.halt.isStepping,
-      pace: this.#pace.state,
+      pace: { ...this.#pace.state, awaitedMoment: this.#scripts.awaitedMoment },
+      script: this.#scripts.progress,
       nodes: this.#handles.map(({ id, isUp, isPaused: paused, view, activity, isUnstarted }, index) => ({
         node: id,
         up: isUp,

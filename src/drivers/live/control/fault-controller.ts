@@ -3,6 +3,7 @@ import { prng } from '../../../core/base/prng.ts'
 import type { RowDamage } from '../../../core/disk/medium.ts'
 import { nextScrubUs, type DiskProtection } from '../../../core/disk/protection.ts'
 import type { Continuation } from '../../../core/driver/continuation.ts'
+import { scriptedHealsOf } from '../../../core/driver/script.ts'
 import type { Actuator } from '../../../core/fault/actuator.ts'
 import {
   FaultDirector,
@@ -90,16 +91,12 @@ export class FaultController {
   }
 
   /** Takes over the active faults of another run, and starts the nodes that were about to start. */
-  async continueFrom({
-    faults,
-    faultCount,
-    atUs,
-    stopped,
-    hasSupervisorGivenUp,
-  }: Continuation): Promise<void> {
+  async continueFrom(from: Continuation): Promise<void> {
+    const { faults, faultCount, atUs, stopped, hasSupervisorGivenUp } = from
+    const scripted = scriptedHealsOf(from).map(({ fault }) => fault)
     const down = this.#setup.handles.filter(({ isUp }) => !isUp).map(({ id }) => id)
     this.#director.continueFrom(faults, faultCount, atUs)
-    for (const [id, { fault }] of faults) this.#scheduleHeal(id, fault)
+    for (const [id, { fault }] of faults) if (!scripted.includes(id)) this.#scheduleHeal(id, fault)
     this.#director.continueDownNodes(down, stopped, hasSupervisorGivenUp)
     await this.#waitUntilSettled(this.#nodes)
   }
@@ -112,10 +109,16 @@ export class FaultController {
     for (const [id, links] of this.#director.join(intervention)) postToSwitch({ kind: 'setLinks', id, links })
   }
 
-  /** Injects a fault now and returns its id. */
-  inject(fault: Fault, cause: MoveCause = 'schedule', originOf?: OriginOf): string {
+  /** Injects a fault now and returns its id. With `onInjected`, the caller ends it. */
+  inject(
+    fault: Fault,
+    cause: MoveCause = 'schedule',
+    originOf?: OriginOf,
+    onInjected?: (id: string) => void,
+  ): string {
     const id = this.#director.inject(fault, this.#nowUs, cause, originOf)
-    this.#scheduleHeal(id, fault)
+    if (onInjected === undefined) this.#scheduleHeal(id, fault)
+    else onInjected(id)
     return id
   }
 

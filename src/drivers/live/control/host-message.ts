@@ -6,6 +6,7 @@ import type { Fault } from '../../../core/model/fault.ts'
 import type { ClientContract } from '../../../core/model/clients/client-contract.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { Intervention, InterventionAction } from '../../../core/model/intervention.ts'
+import type { ScriptMove } from '../../../core/model/meaning.ts'
 import type { Config } from '../../../core/protocol/contract.ts'
 import type { InFlight } from '../../../core/driver/run-snapshot.ts'
 import type { TablePage, TableSummary } from './database-reader.ts'
@@ -32,6 +33,7 @@ export interface ClusterCalls {
   inject(fault: Fault): string
   heal(id: string): void
   act(intervention: InterventionAction, pausedState: PausedState | null): Intervention
+  play(moves: readonly ScriptMove[], pausedState: PausedState | null): void
   inFlight(pausedState: PausedState | null): InFlight
   restart(node: NodeId): void
   finish(): void

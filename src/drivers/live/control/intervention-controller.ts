@@ -32,7 +32,6 @@ import {
   pendingInterventions,
   untimedAction,
   type IdentifiedIntervention,
-  type MoveOrigin,
 } from '../../../core/trace/move-row.ts'
 
 export interface InterventionControllerSetup {
@@ -72,12 +71,17 @@ export class InterventionController {
    */
   schedule(interventions: readonly Intervention[]): void {
     for (const intervention of interventions)
-      this.#setup.alarms.at(intervention.atMs * 1000, () => void this.actWhenDue(intervention))
+      this.#setup.alarms.at(
+        intervention.atMs * 1000,
+        () => void this.actWhenDue(this.#identified(intervention)),
+      )
   }
 
   /** Applies a scheduled intervention that is due, after the earlier ones. */
-  actWhenDue(intervention: Intervention, origin: MoveOrigin = {}): Promise<void> {
-    return (this.#scheduledSoFar = this.#scheduledSoFar.then(() => this.#actScheduled(intervention, origin)))
+  actWhenDue(move: IdentifiedIntervention, pausedState: PausedState | null = null): Promise<void> {
+    return (this.#scheduledSoFar = this.#scheduledSoFar.then(() =>
+      this.#actOrRecordRefusal(move, pausedState),
+    ))
   }
 
   /** Applies an intervention. If the run is paused, nodes apply it when the run resumes. */
@@ -151,7 +155,7 @@ export class InterventionController {
    */
   async applyFirstRules(interventions: readonly Intervention[]): Promise<Intervention[]> {
     const rules = interventions.filter(({ kind, atMs }) => kind === 'intercept' && atMs === 0)
-    for (const rule of rules) await this.#actScheduled(rule)
+    for (const rule of rules) await this.#actOrRecordRefusal(this.#identified(rule))
     return interventions.filter((intervention) => !rules.includes(intervention))
   }
 
@@ -164,7 +168,7 @@ export class InterventionController {
       this.#setup.handles.find(({ id, isUp }) => id === node && isUp)?.administer(command)
     for (const move of pendingInterventions(moveRows)) await this.#actOrRecordRefusal(move)
     for (const intervention of dueInterventions)
-      if (intervention.atMs <= atUs / 1000) await this.#actScheduled(intervention)
+      if (intervention.atMs <= atUs / 1000) await this.#actOrRecordRefusal(this.#identified(intervention))
     this.schedule(dueInterventions.filter(({ atMs }) => atMs > atUs / 1000))
     await this.#waitForSwitch()
   }
@@ -211,14 +215,15 @@ export class InterventionController {
     })
   }
 
-  #actScheduled(action: Intervention, origin: MoveOrigin = {}): Promise<void> {
-    return this.#actOrRecordRefusal(
-      this.#setup.identify({ kind: 'intervention', action, isManual: false, ...origin }),
-    )
+  #identified(action: Intervention): IdentifiedIntervention {
+    return this.#setup.identify({ kind: 'intervention', action, isManual: false })
   }
 
-  async #actOrRecordRefusal(move: IdentifiedIntervention): Promise<void> {
-    const result = await this.act(move, null)
+  async #actOrRecordRefusal(
+    move: IdentifiedIntervention,
+    pausedState: PausedState | null = null,
+  ): Promise<void> {
+    const result = await this.act(move, pausedState)
     if (result.kind !== 'refused') return
     const report = { move, result: { kind: 'no-effect', reason: result.reason } } as const
     // A refused move gets an event that says it had no effect. An operator's command has none, because only its node

@@ -4,6 +4,7 @@ import type { DiskActivity } from '../../../core/trace/disk-activity.ts'
 import type { Worker } from 'node:worker_threads'
 import { driverCapabilities } from '../../../core/experiment/experiment.ts'
 import type { Fault } from '../../../core/model/fault.ts'
+import type { ScriptMove } from '../../../core/model/meaning.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import {
   initialNodesOf,
@@ -107,6 +108,10 @@ export class LiveCluster {
   /** Applies an intervention now, and returns it as a schedule entry that repeats it. */
   act(intervention: InterventionAction): Promise<Intervention> {
     return this.#call('act', intervention, this.#pausedState)
+  }
+
+  play(moves: readonly ScriptMove[]): Promise<void> {
+    return this.#call('play', moves, this.#pausedState)
   }
 
   /**

@@ -1,5 +1,6 @@
 /** The updates that a live cluster sends to the host. */
 import type { PaceState } from '../../../core/driver/pace-state.ts'
+import type { ScriptProgress } from '../../../core/driver/script.ts'
 import type { Fault } from '../../../core/model/fault.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { NodeStatusView } from '../../../core/driver/node-status.ts'
@@ -34,6 +35,8 @@ export interface LiveFrame {
   /** The run advances only by steps, and one may be under way. */
   readonly isStepping: boolean
   readonly pace: PaceState
+  /** That of the run's own script. */
+  readonly script?: ScriptProgress | undefined
   readonly events: readonly TraceEvent[]
   /** The rows of moves that are new or have changed. A row comes no later than its event. */
   readonly moveRows: readonly MoveRow[]

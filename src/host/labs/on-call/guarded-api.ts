@@ -75,6 +75,7 @@ function sessionApi(api: Api, attempts: Attempts): Partial<Api> {
   }
   return {
     'session.inject': (fault) => unlessOnCall(() => api['session.inject'](fault)),
+    'session.play': (moves) => unlessOnCall(() => api['session.play'](moves)),
     'session.heal': (fault) => unlessOnCall(() => api['session.heal'](fault)),
     'session.act': (action) =>
       isOwnRequest(action) ? api['session.act'](action) : unlessOnCall(() => api['session.act'](action)),

@@ -3,7 +3,7 @@ import type { AttemptView } from '../../../contract/lab.ts'
 import { UserError } from '../../../contract/user-error.ts'
 import { isAllowed } from '../../../core/lab/incident/actions.ts'
 import { AttemptFold } from '../../../core/lab/incident/attempt-fold.ts'
-import type { AttemptMove, AttemptState } from '../../../core/lab/incident/attempt.ts'
+import type { AttemptState } from '../../../core/lab/incident/attempt.ts'
 import { goneAt, type IncidentStep } from '../../../core/lab/incident/incident.ts'
 import type { OperatorAction } from '../../../core/model/operator-action.ts'
 import { durationSecondsMax } from '../../../core/model/settings/run-length.ts'
@@ -51,7 +51,7 @@ export class LiveAttempt implements SessionOwner {
   /** The last frame before the run began to finish. */
   #lastFrame: UnnumberedFrame | null = null
   #setReady: () => void = () => undefined
-  /** The driver gets one move at a time, and none before the cluster is ready. */
+  /** The driver gets one script at a time, and none before the cluster is ready. */
   #moves = new Promise<void>((resolve) => (this.#setReady = resolve))
 
   constructor(session: Session, lab: string, step: IncidentStep, number: number) {
@@ -101,7 +101,8 @@ export class LiveAttempt implements SessionOwner {
     }
     if (this.hasEnded()) return this.#finish()
     if (this.#limit.speed !== limit) this.#enqueue(() => this.setSpeed(this.#chosenSpeed))
-    for (const move of this.#fold.takeMoves()) this.#enqueue(() => this.#make(move))
+    const moves = this.#fold.takeMoves()
+    if (moves.length > 0) this.#enqueue(() => this.session.play(moves))
   }
 
   onFinishing(): void {
@@ -131,11 +132,6 @@ export class LiveAttempt implements SessionOwner {
 
   hasEnded(): boolean {
     return this.#fold.outcome !== null
-  }
-
-  #make(move: AttemptMove): Promise<unknown> {
-    if (move.kind === 'inject') return this.session.inject(move.fault)
-    return move.kind === 'heal' ? this.session.heal(move.fault) : this.session.act(move.intervention)
   }
 
   #enqueue(work: () => Promise<unknown>): void {

@@ -13,12 +13,12 @@ const workbench = useWorkbench()
 const textbook = useTextbookMove()
 
 /** Before it is made, the move waits for the cluster's first answers, and then for its moment in the protocol. */
-const isWaiting = computed(() => textbook.stage === 'answers' || textbook.stage === 'moment')
+const isWaiting = computed(() => textbook.stage === 'answers' || textbook.moment !== null)
 const whatToWatch = computed(() => t(`textbook.${workbench.experiment.protocol}.watch`))
 const status = computed(() => {
   if (!isWaiting.value) return textbook.remark === null ? '' : localize(textbook.remark)
-  if (textbook.stage === 'answers' || textbook.move === null) return t('steer.awaitsAnswers')
-  const moment = momentName(textbook.move.moment!)
+  if (textbook.moment === null) return t('steer.awaitsAnswers')
+  const moment = momentName(textbook.moment)
   return t(textbook.isTrafficOff ? 'steer.awaitsWithoutTraffic' : 'steer.awaits', { moment })
 })
 

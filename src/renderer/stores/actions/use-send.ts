@@ -10,7 +10,6 @@ import { ownClientsIn } from '../../../core/model/intervention.ts'
 import type { Operation } from '../../../core/model/operation.ts'
 import { homeAmong } from '../../../core/workload/request-home.ts'
 import { useOwnRequest } from '../run/cluster/own-request.ts'
-import { useClicks } from '../run/moves/clicks.ts'
 import { useSession } from '../run/session/session.ts'
 import { useWorkbench } from '../run/workbench.ts'
 import { useContinue } from './use-continue.ts'
@@ -18,7 +17,6 @@ import { useContinue } from './use-continue.ts'
 export const useSend = defineStore('send', () => {
   const workbench = useWorkbench()
   const session = useSession()
-  const clicks = useClicks()
   const own = useOwnRequest()
   const { move } = useContinue()
   /**
@@ -27,17 +25,25 @@ export const useSend = defineStore('send', () => {
    */
   let created: { runId: string | null; client: ClientId; home: NodeId }[] = []
 
-  function newClient(node: NodeId | null, click: symbol): { client: ClientId; home?: NodeId } {
+  /** The highest number of the user's clients. */
+  function clientCount(): number {
     const { runId, experiment, ids } = workbench
     const listed = ownClientsIn(experiment, ids)
     created = created.filter((one) => one.runId === runId && !listed.has(one.client))
     const taken = [...listed.keys(), ...created.map(({ client }) => client)]
-    const highestNumber = Math.max(0, ...taken.map((id) => Number(id.slice('u'.length))))
-    const client = `u${highestNumber + 1}`
+    return Math.max(0, ...taken.map((id) => Number(id.slice('u'.length))))
+  }
+
+  function reserve(client: ClientId, home: NodeId): void {
+    created.push({ runId: workbench.runId, client, home })
+  }
+
+  function newClient(node: NodeId | null): { client: ClientId; home?: NodeId } {
+    const client = `u${clientCount() + 1}`
+    const listed = ownClientsIn(workbench.experiment, workbench.ids)
     const openHomes = [...own.openClients.map((id) => listed.get(id)!), ...created.map((one) => one.home)]
     const home = node ?? bestHome(openHomes)
-    clicks.note('asked', client, click)
-    created.push({ runId, client, home })
+    reserve(client, home)
     // A request that names its node needs no separate home.
     return node === null ? { client, home } : { client }
   }
@@ -64,24 +70,18 @@ export const useSend = defineStore('send', () => {
   }
 
   /**
-   * Without a `client`, the request gets a new one. Without a `node`, any may answer. Undo takes back all moves with the
-   * same `click` together. Rejects with the host's reason.
+   * Without a `client`, the request gets a new one. Without a `node`, any may answer. Rejects with the host's reason.
    */
-  const send = (
-    operation: Operation,
-    client: ClientId | null,
-    node: NodeId | null,
-    click = Symbol('click'),
-  ): Promise<void> =>
+  const send = (operation: Operation, client: ClientId | null, node: NodeId | null): Promise<void> =>
     move(() =>
       session.intervene({
         kind: 'ask',
-        ...(client === null ? newClient(node, click) : { client }),
+        ...(client === null ? newClient(node) : { client }),
         operation,
         ...(node !== null && { node, once: true }),
         byUser: true,
       }),
     )
 
-  return { send }
+  return { send, clientCount, reserve }
 })

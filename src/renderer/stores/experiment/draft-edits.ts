@@ -172,13 +172,15 @@ export function withFault({ faults, deeds }: Experiment, index: number, fault: F
   const before = faults[index]!
   const shiftMs = fault.atMs - before.atMs
   const follows = (move: ScheduledMove): boolean => shiftMs !== 0 && waitsWith(move, before)
+  // The form builds a fault of another kind anew.
+  const ordered = before.order === undefined ? fault : { ...fault, order: before.order }
   const shifted = (other: Fault): Fault => ({
     ...other,
     atMs: fault.atMs,
     untilMs: other.untilMs === null ? null : Number((other.untilMs + shiftMs).toFixed(3)),
   })
   return {
-    faults: faults.map((other, i) => (i === index ? fault : follows(other) ? shifted(other) : other)),
+    faults: faults.map((other, i) => (i === index ? ordered : follows(other) ? shifted(other) : other)),
     ...(deeds && { deeds: deeds.map((move) => (follows(move) ? { ...move, atMs: fault.atMs } : move)) }),
   }
 }

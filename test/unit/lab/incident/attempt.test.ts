@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { forStudent } from '../../../../src/host/labs/for-student.ts'
 import { isAttemptEvent } from '../../../../src/core/lab/incident/attempt-fold.ts'
-import type { AttemptMove } from '../../../../src/core/lab/incident/attempt.ts'
+import type { ScriptMove } from '../../../../src/core/model/meaning.ts'
 import { isIncidentStep } from '../../../../src/core/lab/incident/incident.ts'
 import { attemptOf, resultOfAttempt } from '../../../../src/core/lab/incident/recorded-attempt.ts'
 import { withShuffle } from '../../../../src/core/lab/incident/shuffle.ts'
@@ -15,8 +15,8 @@ import { english, incidentOf, labOf } from './incidents.ts'
 
 const step = incidentOf('full-disk')
 const repair = { kind: 'replace-copied', node: 'n2' } as const
-const act = (intervention: InterventionAction): AttemptMove => ({ kind: 'act', intervention })
-const send = (operation: Operation, client = 'u1'): AttemptMove =>
+const act = (intervention: InterventionAction): ScriptMove => ({ ...intervention, atMs: 0 })
+const send = (operation: Operation, client = 'u1'): ScriptMove =>
   act({ kind: 'ask', client, operation, byUser: true })
 
 test.each<[string, OperatorAction, string]>([
@@ -70,9 +70,9 @@ describe('the recording of an attempt', () => {
     expect(attemptOf(step, simulateWay(other, [repair])).outcome.kind).toBe('void')
   })
 
-  test.each<AttemptMove>([
-    { kind: 'heal', fault: 'f4' },
-    { kind: 'inject', fault: { kind: 'crash', target: 'n3', atMs: 0, untilMs: null } },
+  test.each<ScriptMove>([
+    { kind: 'heal', fault: 'f4', atMs: 0 },
+    { kind: 'crash', target: 'n3', atMs: 0, untilMs: null },
     act({ kind: 'traffic', ratePerSecond: 0 }),
     act({ kind: 'administer', node: 'n3', command: { kind: 'snapshot' } }),
     act({ kind: 'operate', action: { kind: 'stop', node: 'n3' } }),
@@ -109,6 +109,8 @@ describe('the student’s own requests', () => {
 
   test('cannot hide a loss by writing the lost orders again', () => {
     const attempt = new SimulatedAttempt(step)
+    // With this timing, the student's writes precede the first read.
+    attempt.wait(1)
     attempt.take({ kind: 'replace-empty', node: 'n2' })
     for (let element = 1; element <= 90; element++)
       for (const client of ['c1', `u${element}`]) attempt.make(send({ f: 'add', key: 's1', element }, client))

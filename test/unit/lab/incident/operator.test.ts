@@ -40,15 +40,18 @@ function onCall(goals = ['served', 'kept', 'drill']) {
   const data = { elements: [1], readCount: 0 }
   function emit(body: object): void {
     fold.observe({ ...body, seq: ++seq, timeUs } as never)
-    for (const move of fold.takeMoves())
-      if (move.kind === 'act') {
-        emit(intervened(move.intervention))
-        if (move.intervention.kind !== 'ask') continue
-        data.readCount++
-        request(move.intervention.operation, 'ok')
+    for (const { atMs: _, ...move } of fold.takeMoves())
+      if (move.kind === 'heal') {
+        orders.push(`heal ${move.fault}`)
+        emit(healed(move.fault))
+      } else if ('target' in move) {
+        orders.push(`${move.kind} ${move.target}`)
+        emit(injected(`f${++faultCount}`, move))
       } else {
-        orders.push(move.kind === 'heal' ? `heal ${move.fault}` : `${move.fault.kind} ${move.fault.target}`)
-        emit(move.kind === 'heal' ? healed(move.fault) : injected(`f${++faultCount}`, move.fault))
+        emit(intervened(move))
+        if (move.kind !== 'ask') continue
+        data.readCount++
+        request(move.operation, 'ok')
       }
   }
   function request(operation: object, outcome: string): void {

@@ -33,11 +33,11 @@ const ownRequest = {
 const attempt = new SimulatedAttempt(step)
 attempt.wait(100)
 attempt.take({ kind: 'add-node' })
-attempt.make({ kind: 'act', intervention: ownRequest })
+attempt.make({ ...ownRequest, atMs: 0 })
 attempt.wait(900)
 const { experiment, events, state } = attempt.finish()
 const { measures } = checkRun(experiment, events)
-const endUs = 9_000_000
+const endUs = state.outcome.atUs
 const symptoms = new Symptoms(step.incident, endUs)
 
 const marks = [

@@ -19,16 +19,16 @@ export const useClicks = defineStore('clicks', () => {
     { immediate: true, flush: 'sync' },
   )
 
-  /** `id` is that of the fault, or of the own client that has asked. */
-  function note(kind: 'injected' | 'healed' | 'asked', id: string, click: symbol): void {
+  function note(kind: 'injected' | 'healed', id: string, click: symbol): void {
     byRun.get(session.state?.runId ?? null)?.set(`${kind} ${id}`, click)
   }
 
-  function clickOf(runId: string | null, row: MoveRow): symbol | undefined {
+  function clickOf(runId: string | null, row: MoveRow): symbol | number | undefined {
+    // The moves of a script that the user has played share the time of the click.
+    if (row.planned !== undefined) return row.planned.atMs
     const clicks = byRun.get(runId)
     if (row.kind === 'fault') return clicks?.get(`injected ${row.fault}`)
-    if (row.kind === 'heal') return clicks?.get(`healed ${row.fault}`)
-    return row.action.kind === 'ask' ? clicks?.get(`asked ${row.action.client}`) : undefined
+    return row.kind === 'heal' ? clicks?.get(`healed ${row.fault}`) : undefined
   }
 
   return { note, clickOf }

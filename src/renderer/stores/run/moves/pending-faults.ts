@@ -40,11 +40,11 @@ export const usePendingFaults = defineStore('pending-faults', () => {
     healIds.value = []
   })
 
-  async function inject(action: FaultAction, click: symbol, untilMs: number | null = null): Promise<void> {
+  async function inject(action: FaultAction, click: symbol): Promise<void> {
     const requested: Injection = { action, id: null }
     injections.value = [...injections.value, requested]
     try {
-      const id = await session.inject({ ...action, atMs: 0, untilMs })
+      const id = await session.inject({ ...action, atMs: 0, untilMs: null })
       clicks.note('injected', id, click)
       injections.value = injections.value.map((one) => (one === requested ? { action, id } : one))
       dropShown()

@@ -5,6 +5,7 @@ import { computed, markRaw, shallowRef } from 'vue'
 import { messageBatch } from '../../../../contract/frame-flow.ts'
 import type { Program } from '../../../../contract/launch.ts'
 import { driverCapabilities, type Experiment } from '../../../../core/experiment/experiment.ts'
+import type { ScheduledMove } from '../../../../core/model/meaning.ts'
 import type { InterventionAction } from '../../../../core/model/intervention.ts'
 import type { DemonstrationRequest } from '../../../../core/lab/board/demonstration.ts'
 import type { Fault } from '../../../../core/model/fault.ts'
@@ -339,6 +340,8 @@ export const useSession = defineStore('session', () => {
     dismiss()
     await asLastChange(apiClient().request('session.discard'))
   }
+  const play = (moves: readonly ScheduledMove[]): Promise<void> =>
+    apiClient().request('session.play', moves).catch(dismissIfGone)
   const intervene = (intervention: InterventionAction): Promise<void> =>
     apiClient().request('session.act', intervention).catch(dismissIfGone)
 
@@ -354,6 +357,7 @@ export const useSession = defineStore('session', () => {
     setSpeed,
     finish,
     discard,
+    play,
     intervene,
   }
   const runState = {
