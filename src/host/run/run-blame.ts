@@ -1,6 +1,7 @@
 /** Completes the measures of a finished run with the blame that re-runs find, its waits and its missed write. */
 import { yieldToEventLoop } from '#platform/threads.ts'
 import { blameByRerun } from '../../core/experiment/blame/blame-by-rerun.ts'
+import type { TwinOptions } from '../../core/experiment/blame/twin.ts'
 import { driverCapabilities } from '../../core/experiment/experiment.ts'
 import type { RunAssessment } from '../../core/experiment/run-checker.ts'
 import { mayBeStaleRead } from '../../core/model/results/check-table.ts'
@@ -19,7 +20,7 @@ export interface RunBlameOptions {
   readonly trace?: Iterable<TraceEvent> | undefined
 }
 
-export async function withBlame<Run extends RunAssessment & ProfiledRun>(
+export async function withBlame<Run extends RunAssessment & ProfiledRun & Pick<TwinOptions, 'moveRows'>>(
   run: Run,
   { signal, isResumed = false, trace }: RunBlameOptions = {},
 ): Promise<Run> {
@@ -51,6 +52,7 @@ export async function withBlame<Run extends RunAssessment & ProfiledRun>(
   const writeFates = signal?.aborted === true ? [] : writeFatesOf(run, events())
   const measures = await blameByRerun(experiment, run, {
     isRepeatable,
+    moveRows: run.moveRows ?? [],
     damageOf(assessment) {
       if (own.state === 'lost' && lossCounter !== null)
         return assessment.measures.consistency[lossCounter] ?? 0

@@ -9,6 +9,7 @@ import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { withBlame } from '../../../src/host/run/run-blame.ts'
+import { Sandbox } from '../moves/played-sandbox.ts'
 
 /** `claimed` is the experiment from which twins and re-runs are made. */
 async function explained(actual: Experiment, claimed = actual, isResumed = true) {
@@ -65,6 +66,17 @@ describe('the damaged data of a run that cannot be repeated', () => {
     expect(why).toMatchObject({ state: 'unknown', faults: [] })
     expect(why.text).toMatch(/^Two primaries: .*No simulation showed the same damage\.$/)
   })
+})
+
+test('a twin repeats the moves by hand on the roles that their rows have recorded', async () => {
+  const sandbox = new Sandbox('raft', { mutant: 'answers-reads-locally' }).wait(1500)
+  const old = sandbox.leader
+  sandbox.partition([old])
+  sandbox.wait(1500).send({ f: 'write', key: 'x', value: 100 }, sandbox.leader)
+  sandbox.wait(300).send({ f: 'read', key: 'x' }, old)
+  const { experiment, moveRows } = sandbox.wait(300).finish()
+  const { measures } = await withBlame({ ...checkExperiment(experiment), moveRows }, { isResumed: true })
+  expect(measures.dataBlame).toMatchObject({ sets: [['f2']], twinSeed: expect.any(Number) })
 })
 
 describe('an injected bug', () => {

@@ -24,9 +24,9 @@ import { enumeratedMax, minimalSets } from './minimal-sets.ts'
 import { neededInterventions } from './needed-interventions.ts'
 import { Reruns, RerunUnavailable, type RerunOptions } from './reruns.ts'
 import { restated } from './restatement.ts'
-import { findTwin } from './twin.ts'
+import { findTwin, type TwinOptions } from './twin.ts'
 
-export interface BlameOptions extends RerunOptions {
+export interface BlameOptions extends TwinOptions {
   readonly damageOf: DataDamage
   /** Whether a simulation has the same kind of damage to the data as the run. */
   readonly hasSameDamage: (assessment: RunAssessment) => boolean

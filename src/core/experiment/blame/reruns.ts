@@ -10,9 +10,9 @@ import type { Protocol } from '../../protocol/contract.ts'
 import { protocolOf } from '../../protocol/protocol-of.ts'
 import { Simulation } from '../../simulator/simulation.ts'
 import { isRecorded } from '../../trace/recording.ts'
-import { checkExperiment } from '../check-experiment.ts'
+import { checkExperiment, type CheckedExperiment } from '../check-experiment.ts'
 import type { Experiment } from '../experiment.ts'
-import { runMeterOptions, type RunAssessment } from '../run-checker.ts'
+import { runMeterOptions } from '../run-checker.ts'
 import { runSetup } from '../run-setup.ts'
 
 /** The simulator's events that all re-runs of one run may take. Counting them keeps the answer deterministic. */
@@ -66,7 +66,7 @@ export class Reruns {
   readonly #meterOptions: MeterOptions & { readonly deadlineMs: number; readonly startupMsMax: number | null }
   readonly #shouldStop: RerunOptions['shouldStop']
   readonly #services = new Map<string, ServiceRerun>()
-  readonly #assessments = new Map<string, RunAssessment>()
+  readonly #assessments = new Map<string, CheckedExperiment>()
   /** Finding the causes of a re-run's disruptions takes time, and only a lost quorum is looked for. */
   readonly #findsQuorumLoss: boolean
   #eventsLeft: number
@@ -128,7 +128,7 @@ export class Reruns {
   }
 
   /** Runs with every check. */
-  assessment(variant: Variant): Promise<RunAssessment> {
+  assessment(variant: Variant): Promise<CheckedExperiment> {
     return this.#cached(this.#assessments, variant, (experiment) => {
       const checked = checkExperiment(experiment, {
         protocol: this.#protocol,

@@ -1,14 +1,18 @@
 /** Finds a simulated twin of a live run: the same experiment, in which the same faults do the same damage. */
 import { overlapUs, type Span } from '../../measure/availability/spans.ts'
 import type { FaultReport, Measures } from '../../measure/measures.ts'
-import { namedTargets, roleSelectors, type Fault } from '../../model/fault.ts'
+import { namedTargets, roleSelectors } from '../../model/fault.ts'
 import { withExplicitFaults, withTargetsPinned } from '../all-faults.ts'
 import type { Experiment } from '../experiment.ts'
 import type { RunAssessment } from '../run-checker.ts'
 import { Reruns, rerunEventsMax, type RerunOptions } from './reruns.ts'
-import { kindOfFault } from '../../fault/kinds/index.ts'
-import { hasLastingLeader } from '../../protocol/_parts/move-roles.ts'
-import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
+import { experimentByMeaning } from '../run-experiment.ts'
+import type { MoveRow } from '../../trace/move-row.ts'
+
+export interface TwinOptions extends RerunOptions {
+  /** Those of the live run. Without them, its moves keep their names and times. */
+  readonly moveRows?: readonly MoveRow[]
+}
 
 export interface Twin {
   readonly experiment: Experiment
@@ -25,42 +29,31 @@ export async function findTwin(
   experiment: Experiment,
   live: Measures,
   hasSameDamage: (assessment: RunAssessment) => boolean,
-  options: RerunOptions,
+  options: TwinOptions,
 ): Promise<Twin | null> {
   const pinned = withTargetsPinned(experiment, live.faults)
-  // Another node may lead in the simulation, so faults keep the roles at which they were aimed, or that they hit.
-  const faults = withExplicitFaults(experiment)
+  // Another node may lead in the simulation, so moves keep the roles at which they were aimed, or that their rows have.
+  const aimed = withExplicitFaults(experiment)
     .faults.slice(0, live.faults.length)
     .map((fault, i) =>
-      namedTargets(fault).some((name) => roleSelectors.includes(name))
-        ? fault
-        : aimedAtLeader(pinned.faults[i]!, live.faults[i]!, live, experiment),
+      namedTargets(fault).some((name) => roleSelectors.includes(name)) ? fault : pinned.faults[i]!,
     )
+  const meant = experimentByMeaning({
+    experiment: { ...pinned, faults: aimed },
+    moveRows: options.moveRows ?? [],
+  })
   let eventsLeft = options.eventsMax ?? rerunEventsMax
   for (let attempt = 0; attempt < seedsMax; attempt++) {
     const seed = attempt + 1
-    const twin: Experiment = { ...pinned, driver: 'simulated', faults, seed }
+    const twin: Experiment = { ...meant, driver: 'simulated', seed }
     const reruns = new Reruns(twin, live, { ...options, eventsMax: eventsLeft })
-    const assessment = await reruns.assessment({ faults: faults.map((_, i) => `f${i + 1}`) })
+    const assessment = await reruns.assessment({ faults: twin.faults.map((_, i) => `f${i + 1}`) })
     const { measures } = assessment
     eventsLeft = reruns.eventsLeft
     if (hasSameDamage(assessment) && hasSameFaults(live, measures) && isSimultaneous(live, measures))
-      return { experiment: twin, measures, eventsLeft }
+      return { experiment: withExplicitFaults(assessment.experiment), measures, eventsLeft }
   }
   return null
-}
-
-/** An operator's command keeps the node that it names. A proposer leads too briefly to be found at the same time again. */
-function aimedAtLeader(
-  fault: Fault,
-  { fromUs }: FaultReport,
-  { leaders }: Measures,
-  experiment: Experiment,
-): Fault {
-  const leader = leaders.findLast(({ timeUs }) => timeUs <= fromUs)?.node
-  const isAimed =
-    'target' in fault && fault.target === leader && kindOfFault(fault.kind).command === undefined
-  return isAimed && hasLastingLeader(protocolInfoOf(experiment)) ? { ...fault, target: 'leader' } : fault
 }
 
 /** Whether each fault hit the leader in both runs or in neither. */
