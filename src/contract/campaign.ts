@@ -56,8 +56,7 @@ export const campaignFormats = ['cells', 'runs', 'file'] as const
 export type CampaignFormat = (typeof campaignFormats)[number]
 
 /** The formats of a comparison's report. */
-export const comparisonFormats = ['html', 'md'] as const
-export type ComparisonFormat = (typeof comparisonFormats)[number]
+export type ComparisonFormat = 'html' | 'md'
 
 /** An entry of the app's list of campaigns. */
 export interface SavedCampaign {

@@ -1,6 +1,5 @@
 import type { Command } from 'commander'
 import type { Settings } from '../../contract/api.ts'
-import type { Lab } from '../../core/lab/lab.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
 import { formatText } from '../../core/text/format.ts'
 import { languageOption, type CommandContext } from '../command-context.ts'
@@ -56,7 +55,16 @@ function listLabs({ json, language }: ListFlags, terminal: Terminal): number {
   return exitCodes.ok
 }
 
-function labSummary({ id, title, belief, summary, minutes, languages, needs, steps }: Lab): object {
+function labSummary({
+  id,
+  title,
+  belief,
+  summary,
+  minutes,
+  languages,
+  needs,
+  steps,
+}: ReturnType<typeof loadLabs>[number]): object {
   const outline = steps.map((step) => ({ id: step.id, kind: step.kind }))
   return { id, title, belief, summary, minutes, languages, needs, steps: outline }
 }

@@ -1,7 +1,6 @@
 /** Computes the screen of a saved play from the learner's place in it. */
 import { canonicalJson } from '../base/canonical-json.ts'
 import type { Json } from '../base/json.ts'
-import type { Experiment } from '../experiment/experiment.ts'
 import { singleMoves, type BoardRules, type MadeMove } from '../lab/board/board.ts'
 import {
   freeMovesMax,
@@ -95,14 +94,6 @@ export function* stepwiseView(play: SavedPlay, requested: PlayState, kept: KeptR
     problem: problemOf(run.failure ?? plain?.failure ?? null, requested, state),
     ...(outlook && { outlook }),
   }
-}
-
-/** The moves up to that state as an ordinary experiment. */
-export function* playExperiment(play: SavedPlay, state: PlayState, kept: KeptReplays): Stepwise<Experiment> {
-  const { board, moves } = resolve(play, state)
-  const run = yield* kept.take(board, moves).continueTo(moves)
-  kept.keep(run)
-  return run.play.experiment
 }
 
 interface Resolved extends Pick<PlayView, 'state' | 'question'> {

@@ -16,9 +16,8 @@ export function programsApi(
       const { lab, step } = registry.step(id, stepId, ['programming'])
       return progress.saveDraft(lab, step, source, seen)
     },
-    'labs.testCode': async (id, stepId, source, keepDraft) => {
+    'labs.testCode': async (id, stepId, source) => {
       const { lab, step } = registry.step(id, stepId, ['programming'])
-      if (keepDraft !== true) progress.saveDraft(lab, step, source)
       const result = await service.testStep(step, source)
       if (result?.kind === 'tested') progress.onTested(lab, stepId, source, result.verdict === 'ok')
       return result

@@ -2,9 +2,8 @@
 import type { ApiSection, AppApi } from '../../contract/channels.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { KeptReplays } from '../../core/board/kept-replays.ts'
-import { playExperiment, stepwiseView } from '../../core/board/play-view.ts'
+import { stepwiseView } from '../../core/board/play-view.ts'
 import { studentPuzzle } from '../../core/board/student-puzzle.ts'
-import type { Experiment } from '../../core/experiment/experiment.ts'
 import { unknownRemark } from '../../core/board/given/typed-rows.ts'
 import { isGivenPlay } from '../../core/lab/board/given-state.ts'
 import { illustrationOf, isDerived, positionPlay } from '../../core/lab/display/illustration.ts'
@@ -16,7 +15,6 @@ import {
   type PlayView,
   type SavedPlay,
 } from '../../core/lab/board/saved-play.ts'
-import { protocolOf } from '../../core/protocol/protocol-of.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
 import { givenEntries, givenRevision, reachGiven } from './given-plays.ts'
 import { inSlices } from './in-slices.ts'
@@ -84,15 +82,6 @@ export function labPlaysApi(stepOf: (lab: string, step: string) => LabStep): Lab
 
 function viewOf(play: SavedPlay, state: PlayState): Promise<PlayView> {
   return inSlices(stepwiseView(play, state, kept))
-}
-
-/** An experiment has at most one injected bug. */
-export async function workbenchExperiment(play: SavedPlay, state: PlayState): Promise<Experiment> {
-  const experiment = await inSlices(playExperiment(play, state, kept))
-  const { mutant } = experiment
-  if (mutant !== null && !protocolOf(experiment).names.mutant.includes(mutant))
-    throw new UserError(textFor('play.oneRuleOnWorkbench'))
-  return experiment
 }
 
 /** A cluster of one node stands for a plain server, so its puzzles are not about the protocol. */

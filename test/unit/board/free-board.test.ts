@@ -13,7 +13,6 @@ import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
-import { workbenchExperiment } from '../../../src/host/plays/plays-api.ts'
 
 const words = { en: 'Words', 'zh-CN': 'Words' }
 const config = {
@@ -78,11 +77,12 @@ describe('a free board', () => {
     expect(view.legalMoves.filter(({ kind }) => kind === 'restart')).toHaveLength(3)
   })
 
-  test('is an experiment whose run begins with the same events', async () => {
+  test('is an experiment whose run begins with the same events', () => {
     const moves = ['request put', 'isolate n3', 'deliver all', 'crash n1', 'fire n3 election', 'restart n1']
-    const played = playMoves(free, moves).trace
+    const play = playMoves(free, moves)
+    const played = play.trace
     const trace: TraceEvent[] = []
-    const experiment = validExperiment(await workbenchExperiment(free, { ...startOfPlay, moves }))
+    const experiment = validExperiment(play.experiment)
     new Simulation(runSetup(experiment), (event) => trace.push(event)).advance(played.at(-1)!.timeUs)
     const ofNodes = (events: TraceEvent[]) =>
       events.filter(({ kind }) => kind !== 'injected' && kind !== 'healed')
@@ -94,15 +94,12 @@ describe('a free board', () => {
     expect(view).toMatchObject({ legalMoves: [], problem: { key: 'play.tooManyMoves' } })
   })
 
-  test('with every rule off shows a position after any moves, but does not open on the workbench', async () => {
+  test('with every rule off shows a position after any moves', () => {
     const switched = viewOf(free, {}).rules.flatMap(({ id, change }) => (change === null ? [] : id))
     const random = prng(1, 'moves')
     const play = new Play(free)
     const moves = Array.from({ length: 60 }, () => play.take(random.pick(play.legalMoves()).text)!.move.text)
     expect(viewOf(free, { moves, switched })).toMatchObject({ state: { moves, switched } })
-    await expect(workbenchExperiment(free, { ...startOfPlay, switched })).rejects.toThrow(
-      'one injected bug at a time',
-    )
   })
 })
 

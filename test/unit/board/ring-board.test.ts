@@ -4,9 +4,7 @@ import { readOf, ringClients, ringDrawing, ringMoves } from '../../../src/core/r
 import { playView } from '../../../src/core/board/play-view.ts'
 import { Play } from '../../../src/core/board/play.ts'
 import { formatText } from '../../../src/core/text/format.ts'
-import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { findPlay } from '../../../src/host/plays/saved-plays.ts'
-import { workbenchExperiment } from '../../../src/host/plays/plays-api.ts'
 
 const all = 'deliver all'
 
@@ -91,17 +89,6 @@ describe('the ring on a free board', () => {
     const { centre, facts } = shown(['join n5', all, 'request get-bread n4'], switched)
     expect(centre).toBe('9 keys move, only 3 to n5')
     expect(facts).toEqual(['servedTwice', 'needless'])
-  })
-
-  test('opens on the workbench with its commands', async () => {
-    const moves = ['join n5', all, 'leave n2']
-    const { deeds } = validExperiment(
-      await workbenchExperiment(findPlay('sharding.three'), { ...startOfPlay, moves }),
-    )
-    expect(deeds!.filter(({ kind }) => kind === 'administer')).toMatchObject([
-      { node: 'n1', command: { kind: 'addMember', node: 'n5' } },
-      { node: 'n1', command: { kind: 'removeMember', node: 'n2' } },
-    ])
   })
 })
 

@@ -69,7 +69,7 @@ export function picturedCluster(
   return { nodes, grouping, formation: formationOf(protocol, experiment) }
 }
 
-export function faultsAt(
+function faultsAt(
   { measures, events }: Omit<PicturedRun, 'experiment'>,
   { atUs, seq = Infinity }: RunMoment,
 ): Measures['faults'] {

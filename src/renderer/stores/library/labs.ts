@@ -139,7 +139,7 @@ export const useLabs = defineStore('labs', () => {
   /** The draft is left alone, since the student may edit it while the test waits for its turn. */
   function testCode(id: string, step: string, source: string): Promise<CodeOutcome | null> {
     return programTests.start({ lab: id, step, source }, async () => {
-      const result = await apiClient().request('labs.testCode', id, step, source, true)
+      const result = await apiClient().request('labs.testCode', id, step, source)
       await load()
       return result
     })
