@@ -119,7 +119,7 @@ test('A page without its host says so, shows the unsaved text, and saves it when
   app.held[0]!.fail()
   await app.release()
   await app.pass(31_000)
-  await expect(banner.getByLabel(t('unsaved.answer'))).toHaveValue('Typed later')
+  await expect(banner.getByLabel(t('storage.unsaved.answer'))).toHaveValue('Typed later')
   const saveCount = savesOf(app, 'labs.answer').length
   app.host.emit('frame', 'connection', 'restored')
   await expect(banner).toHaveCount(0)

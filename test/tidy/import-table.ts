@@ -345,7 +345,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
 
   // The contract's guards validate external data against the types, field by field.
   contract: {
-    zones: ['core/text', 'core/model', 'core/code', 'core/disk', 'core/fault', 'core/measure'],
+    zones: ['core/base', 'core/text', 'core/model', 'core/code', 'core/disk', 'core/fault', 'core/measure'],
     types: core,
     packages: ['valibot', 'fflate', 'js-yaml'],
   },

@@ -2,6 +2,7 @@ import type { AppClient } from '../../contract/bridge.ts'
 import type { AppStreams, StreamName } from '../../contract/streams.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
 import { formatText } from '../../core/text/format.ts'
+import { nearestLanguage } from '../../core/text/language.ts'
 
 const reconnectMs = { from: 250, to: 4_000 }
 
@@ -34,7 +35,7 @@ async function post(token: string, channel: string, parameters: readonly unknown
     headers: { 'content-type': 'application/json', 'x-faultline-token': token },
     body: JSON.stringify(parameters),
   }).catch((cause: unknown) => {
-    const language = document.documentElement.lang === 'zh-CN' ? 'zh-CN' : 'en'
+    const language = nearestLanguage(document.documentElement.lang)
     throw new Error(formatText(textFor('app.hostLost'), language), { cause })
   })
   const body = (await response.json()) as { value?: unknown; error?: string; closing?: true }

@@ -31,7 +31,7 @@ watch(
     isEdited = false
     text.value = notes ?? ''
     writer = textWriter({
-      label: 'unsaved.notes',
+      label: 'storage.unsaved.notes',
       stored: { notes: text.value },
       request: (texts, seen) => replay.saveNotes(shownId!, texts.notes, seen),
       typed: () => ({ notes: text.value }),

@@ -31,7 +31,7 @@ export function useAuthorText(subject: ReportSubject): AuthorForm {
   const problem = ref<string | null>(null)
   const revision = ref(0)
   const writer = textWriter({
-    label: 'unsaved.report',
+    label: 'storage.unsaved.report',
     stored: authorFieldsOf({ about: emptyRunAbout, notes: '' }),
     async request({ notes, ...about }, seen) {
       const stored = await apiClient().request('reports.setText', subject, { about, notes }, seen)

@@ -43,7 +43,11 @@ export function useDraftStorage(): { readonly restore: () => Promise<void> } {
     } catch (error) {
       if (!isFailing) notices.showError(t('editor.notSaved', { reason: (error as Error).message }))
       isFailing = true
-      unsaved.set(key, { label: 'unsaved.experiment', text: JSON.stringify(latest.experiment), retry })
+      unsaved.set(key, {
+        label: 'storage.unsaved.experiment',
+        text: JSON.stringify(latest.experiment),
+        retry,
+      })
     }
     savingCount--
     await save()

@@ -68,7 +68,7 @@ export const useUserCode = defineStore('user-code', () => {
   )
 
   const writer = textWriter({
-    label: 'unsaved.code',
+    label: 'storage.unsaved.code',
     stored: { source: '' },
     async request({ source }, seen) {
       const stored = await apiClient().request('code.setDraft', { ...draft.value!, source }, seen)

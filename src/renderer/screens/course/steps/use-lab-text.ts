@@ -29,7 +29,7 @@ export function useLabText(
   let [editCount, sentCount, savedCount] = [0, 0, 0]
   let isShown = true
   const writer = textWriter({
-    label: field === 'answer' ? 'unsaved.answer' : 'unsaved.code',
+    label: field === 'answer' ? 'storage.unsaved.answer' : 'storage.unsaved.code',
     stored: textsOf(text.value),
     request: async (texts, seen) => textsOf(await request(texts[field]!, seen)),
     typed: () => textsOf(typed()),
