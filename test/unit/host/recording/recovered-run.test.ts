@@ -49,7 +49,9 @@ test('a run interrupted by an app crash is recovered and checked at the next sta
   const { path, id, kept: flushedCount } = await writeInterruptedRun()
   expect(library.recover(findUnfinishedRuns(folders.journals)).ids).toEqual([id])
   expect(existsSync(path)).toBe(false)
-  expect(library.list()).toMatchObject([{ id, eventCount: flushedCount, name: 'A sample', answer: 'ok' }])
+  expect(library.list()).toMatchObject([
+    { id, eventCount: flushedCount, name: 'A sample', answer: 'unknown' },
+  ])
   expect(library.recover(findUnfinishedRuns(folders.journals)).ids).toEqual([])
   const run = await sampleRun()
   const { record, trace, close } = openRunFile(join(folders.runs, `${id}.faultline`))

@@ -139,7 +139,7 @@ test('a branch tree tells of lost data although every check held', async () => {
   await library.branch(sound.id, 1_000_000, { faults: [rot] })
   expect(library.family(sound.id)).toMatchObject({
     root: { answer: 'ok', data: 'safe' },
-    branches: [{ answer: 'ok', data: 'lost' }],
+    branches: [{ answer: 'illegal', data: 'lost' }],
   })
 })
 
