@@ -107,7 +107,7 @@ export interface CampaignResult {
   readonly failed: number
   /** Runs that a check could not decide. */
   readonly unknown: number
-  /** The availability deadline of all cells; null before the first run, if the grid varies it, and in files of format 1. */
+  /** The availability deadline of all cells; null before the first run, if theirs differ, and in files of format 1. */
   readonly deadlineMs: number | null
   /** Measures that were stored under an earlier definition. They cannot be recomputed, because a campaign keeps no traces. */
   readonly earlierDefinition: readonly CampaignMeasure[]
@@ -187,7 +187,7 @@ export interface CampaignBatch {
   readonly versions: string
   /** The cell and seed of each run in the batch. */
   readonly places: readonly CellSeed[]
-  /** For each run in `places`, its cell's baseline with the campaign's deadline. */
+  /** For each run in `places`, its cell's baseline. */
   readonly baselines: readonly Baseline[]
 }
 

@@ -57,6 +57,8 @@ export interface RunSummary {
   }[]
   /** The longest period in which clients waited and none was served. */
   readonly outageUs: number
+  /** The run's length, without the final healing and reads that `durationUs` includes. */
+  readonly workloadUs: number
   /** A one-sentence summary of the run. */
   readonly headline: Readonly<Record<Language, string>>
   /** The first message that explains `answer`, in English and Chinese. */

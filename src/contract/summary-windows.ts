@@ -1,5 +1,5 @@
 /** The event windows from which the summary of a long run is built. */
-import type { Downtime } from '../core/measure/measures.ts'
+import type { Outage } from '../core/measure/account/outages.ts'
 import type { EventKind, TraceEvent } from '../core/trace/event.ts'
 import type { EventWindow, WindowQuery } from './run.ts'
 
@@ -22,8 +22,8 @@ const lifecycleKinds: readonly EventKind[] = [
  * The windows of events that a summary needs, however long the run: all lifecycle and fault events, and all notes
  * around the longest outage.
  */
-export function summaryWindowQueries(downtimes: readonly Downtime[]): readonly WindowQuery[] {
-  const [longest] = [...downtimes].sort((a, b) => b.untilUs - b.fromUs - (a.untilUs - a.fromUs))
+export function summaryWindowQueries(outages: readonly Outage[]): readonly WindowQuery[] {
+  const [longest] = [...outages].sort((a, b) => b.untilUs - b.fromUs - (a.untilUs - a.fromUs))
   const query: WindowQuery = {
     fromUs: 0,
     untilUs: Number.MAX_SAFE_INTEGER,

@@ -99,6 +99,7 @@ export function summary(change: Partial<RunSummary> = {}): RunSummary {
     seed: 1,
     recordedAt: '2026-01-01T00:00:00.000Z',
     durationUs: 10_000_000,
+    workloadUs: 10_000_000,
     eventCount: 0,
     operationCount: 0,
     availability: 1,

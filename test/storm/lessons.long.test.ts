@@ -39,7 +39,7 @@ const lessons: Record<string, readonly [string, RegExp, RegExp, RegExp?]> = {
   ],
   'leader-in-minority': [
     'safe',
-    /^Not for 1\.0 s\. .* c1 and c5 had no answer for up to 4\.\d s/,
+    /^Not for 1\.0 s\. .* c1 and c5 were not served for up to 4\.\d s/,
     /^Some clients were cut off.* The leader n5 was cut off, and n\d took over/,
   ],
   'two-empty-servers': [

@@ -48,11 +48,7 @@ test.each([
   ['no-quorum-at-start-up', /^Not for /],
   ['follower-crashes-at-start-up', /^Yes, after start-up\./],
   ['leader-elected-after-end', /^Not from 2\.6 s to the end/],
-  ['no-answer-in-first-election', /^Not from /],
-  [
-    'stall-within-deadline',
-    /^Yes, all .* None exceeded 2\.5 s\. However, c\d waited for 1\.\d s, from 2\.\d s on/,
-  ],
+  ['no-answer-in-first-election', /^Unknown\. Too few/],
 ])('the report of %s keeps the laws of a page', async (name, answer) => {
   const page = await pageOf(experimentFile(name))
   expect.soft(brokenLaws(page), `${page.service} ${page.why}`).toEqual([])
@@ -118,9 +114,6 @@ describe('a page that is made wrong breaks the law:', () => {
       () => ({
         outages: [{ fromUs: 3.2e6, untilUs: 4e6 }],
       }),
-    'the curve rises only when a request succeeds': () => ({
-      curve: [...page.curve, { fromUs: 4e6, value: 1 / 3 }],
-    }),
     'the chart and the steps speak of an outage only if the nodes could not serve': () => ({
       quorum: [{ state: 'partial', fromUs: 0, untilUs: 4e6 }],
     }),

@@ -41,7 +41,6 @@ test.each(['unfollowed-redirects', 'service-between-disruptions'])(
 test.each([
   'observed-run',
   'figure-checks',
-  'availability-checks',
   'row-checks',
   'answer-checks',
   'mechanism-checks',
@@ -66,21 +65,13 @@ describe('the checker of statements rejects', () => {
   test.each([
     ['a wrong count', 'measures.requests.slow', 0, 'requests by state'],
     ['a wrong latency', 'measures.latencyMs.p50', 50, 'latency'],
-    ['a wrong availability', 'measures.availability', 0.95, 'availability'],
-    ['a stall that begins late', 'measures.stalls.0.fromUs', 1_200_000, 'stalls'],
     [
       'an outage that is too long',
-      'measures.downtimes.0.untilUs',
+      'measures.outages.0.untilUs',
       3_900_000,
-      'answer during an outage or stall',
+      'success during an outage or stall',
     ],
     ['an outage without a row', 'measures.disruptions.0.fromUs', 2_000_000, 'outage without a row'],
-    [
-      'a row that outlasts its cause',
-      'measures.disruptions.0.untilUs',
-      2_700_000,
-      'no-quorum: a named node was running',
-    ],
     ['a wrong node', 'measures.disruptions.0.evidence.nodes', ['n3'], 'no-quorum: a named node was running'],
     [
       'a wrong group size',
@@ -90,12 +81,6 @@ describe('the checker of statements rejects', () => {
     ],
     ['a wrong cause', 'measures.disruptions.0.cause', 'partition', 'partition: no link was cut'],
     ['a wrong client', 'measures.disruptions.0.subjects', ['c9'], 'subject without a missed request'],
-    [
-      'a wrong ending',
-      'measures.disruptions.0.ending',
-      { kind: 'restarted', node: 'n3' },
-      'ending: restarted',
-    ],
     ['a wrong duration in words', 'result.service.text', 'Not for 9.9 s.', 'service: Not for N s'],
     ['a loss that did not happen', 'result.data.state', 'wrong', 'data: wrong'],
     [

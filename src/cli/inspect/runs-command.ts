@@ -55,7 +55,7 @@ function runJson(run: RunSummary, path: string, language: Language): object {
     driver,
     seed,
     recordedAt,
-    durationSeconds: run.durationUs / 1_000_000,
+    durationSeconds: run.workloadUs / 1_000_000,
     answer,
     availability,
     deadlineMs,

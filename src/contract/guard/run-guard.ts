@@ -4,14 +4,7 @@ import { absences } from '../../core/model/results/missed-write.ts'
 import { fates } from '../../core/model/results/write-fate.ts'
 import { chainLengthMax, obstacles } from '../../core/model/results/wait-chain.ts'
 import { reasons } from '../../core/model/wait.ts'
-import {
-  affectedClasses,
-  causes,
-  clientCauses,
-  unreachabilities,
-  quorumStates,
-} from '../../core/model/results/disruption.ts'
-import { impactKinds } from '../../core/measure/availability/impact.ts'
+import { affectedClasses, causes, quorumStates } from '../../core/model/results/disruption.ts'
 import { wrongReadKinds } from '../../core/measure/consistency/wrong-reads.ts'
 import { needRoles } from '../../core/model/results/need.ts'
 import { maelstromServices } from '../../core/model/external/maelstrom-settings.ts'
@@ -101,7 +94,7 @@ const series = v.array(v.nullable(amount), (issue) =>
   problem('validation.notList', { input: describeValue(issue.input) }),
 )
 
-const downtimes = v.array(record({ fromUs: amount, untilUs: amount, isOpen: flag() }))
+const outages = v.array(record({ fromUs: amount, untilUs: amount, isOpen: flag() }))
 
 const span = { fromUs: amount, untilUs: amount }
 const names = v.array(text(1_000))
@@ -149,7 +142,6 @@ const disruptionEvidence = record({
   isCutOff: v.exactOptional(v.literal(true)),
   groups: v.exactOptional(v.array(count)),
   needed: v.exactOptional(count),
-  largestGroup: v.exactOptional(record({ min: count, max: count })),
   leaderWas: v.exactOptional(choice(['down', 'silent', 'cut-off', 'deposed'])),
   leader: v.exactOptional(text(40)),
   inDoubt: v.exactOptional(names),
@@ -158,13 +150,6 @@ const disruptionEvidence = record({
   challenger: v.exactOptional(text(40)),
   successor: v.exactOptional(text(40)),
   leaderlessUs: v.exactOptional(amount),
-  elections: v.exactOptional(count),
-  clients: v.exactOptional(names),
-  activities: v.exactOptional(v.array(choice(clientCauses))),
-  unreachability: v.exactOptional(choice(unreachabilities)),
-  refusedByBreaker: v.exactOptional(count),
-  errors: v.exactOptional(v.array(v.string())),
-  processorWait: v.exactOptional(record({ requests: count, longestUs: amount })),
 })
 
 const disruptionGuard = record({
@@ -175,18 +160,11 @@ const disruptionGuard = record({
   cause: choice(causes),
   faults: names,
   blame: serviceBlame,
-  isWeakened: v.exactOptional(v.literal(true)),
   evidence: disruptionEvidence,
   missed: count,
   late: count,
   unanswered: count,
   timely: count,
-  lastOnTimeUs: v.exactOptional(amount),
-  ending: v.variant('kind', [
-    record({ kind: v.literal('healed'), fault: text(40), nodes: v.exactOptional(names) }),
-    record({ kind: v.picklist(['leader', 'restarted']), node: text(40) }),
-    record({ kind: v.picklist(['served', 'superseded', 'timeout', 'open']) }),
-  ]),
 })
 
 const latencyMs = v.nullable(record({ p50: amount, p95: amount, p99: amount, mean: amount, max: amount }))
@@ -225,6 +203,8 @@ const largestWait = v.exactOptional(
   }),
 )
 
+const reasonSums = v.array(record({ ...span, reason: choice(reasons), clientUs: amount }))
+
 const lostTime = v.exactOptional(
   record({
     deadlineMs: amount,
@@ -236,7 +216,7 @@ const lostTime = v.exactOptional(
         parts: v.array(record({ reason: choice(reasons), untilUs: amount })),
       }),
     ),
-    sums: v.array(record({ ...span, reason: choice(reasons), clientUs: amount })),
+    sums: reasonSums,
     examples: v.array(
       record({
         reason: choice(reasons),
@@ -261,9 +241,9 @@ const lostTime = v.exactOptional(
 
 /** The blame within measures of an earlier definition, whose other members are not read. */
 export const storedBlameGuard = v.object({
-  disruptions: v.array(
-    v.object({ ...span, affects: choice(affectedClasses), subjects: names, blame: serviceBlame }),
-  ),
+  disruptions: v.array(v.object({ ...span, blame: serviceBlame })),
+  impact: v.nullish(v.object(span)),
+  worst: v.nullish(v.object(span)),
   serviceBlame: v.exactOptional(serviceBlame),
   dataBlame: v.exactOptional(dataBlame),
   saidWithoutFaults,
@@ -279,17 +259,15 @@ export const measuresGuard = record({
     writes: record(requestCounts),
     refusal: v.nullable(v.string()),
     atStartup: v.exactOptional(record({ slow: count, unanswered: count })),
-    inFlight: v.exactOptional(record({ reads: record(requestCounts), writes: record(requestCounts) })),
     rejected: v.exactOptional(record({ onTime: count, slow: count, reasons: v.array(v.string()) })),
     outcomes: v.exactOptional(record({ ...outcomeCounts, atStartup: record(outcomeCounts) })),
   }),
-  impact: v.nullable(
+  worst: v.nullable(
     record({
       ...span,
       isOpen: flag(),
-      kind: choice(impactKinds),
-      clients: names,
-      longerWait: v.exactOptional(record({ clients: names, us: amount })),
+      lostUs: amount,
+      stranded: v.exactOptional(record({ clients: names, us: amount })),
     }),
   ),
   said: v.exactOptional(
@@ -312,7 +290,6 @@ export const measuresGuard = record({
   lostTime,
   throughputPerSecond: amount,
   latencyMs,
-  latencyAtEndMs: v.exactOptional(latencyMs),
   sites: v.exactOptional(
     v.array(
       record({
@@ -330,11 +307,12 @@ export const measuresGuard = record({
   startupMs: v.nullable(amount),
   rejections: count,
   served: v.nullable(fraction),
-  uptime: v.nullable(fraction),
-  downtimes,
+  lostMs: v.nullable(amount),
+  outages,
+  unservedKeys: v.exactOptional(v.array(record({ ...span, keys: v.array(v.string()) }))),
+  losses: reasonSums,
   longestOutageMs: amount,
-  longestUnservedMs: amount,
-  stalls: downtimes,
+  stalls: outages,
   disruptions: v.array(disruptionGuard),
   serviceBlame: v.exactOptional(serviceBlame),
   dataBlame: v.exactOptional(dataBlame),
@@ -398,7 +376,6 @@ export const measuresGuard = record({
   processorWaits: v.exactOptional(
     record({ periods: v.array(record(span)), excused: count, excusesAll: flag() }),
   ),
-  answerGapMsMax: v.exactOptional(amount),
   slowestRequest: v.exactOptional(record({ ...span, client: text(40) })),
   keysMovedShare: v.exactOptional(amount),
   messagesPerAnswer: v.exactOptional(amount),
@@ -406,7 +383,6 @@ export const measuresGuard = record({
   attemptsPerOperation: v.nullable(amount),
   leaders: v.array(record({ timeUs: amount, node: text(40), epoch: v.number() })),
   leaderChanges: count,
-  leaderChangesAtEnd: v.exactOptional(count),
   hasNoElections: v.exactOptional(v.literal(true)),
   faults: v.array(
     injectionRecord({
@@ -428,12 +404,7 @@ export const measuresGuard = record({
           fromUs: amount,
           value: v.nullable(fraction),
           clients: v.exactOptional(names),
-          isAfterFault: v.exactOptional(flag()),
         }),
-      ),
-      outages: v.exactOptional(downtimes),
-      unservedKeys: v.exactOptional(
-        v.array(record({ fromUs: amount, untilUs: amount, keys: v.array(v.string()) })),
       ),
       settledUs: v.exactOptional(amount),
       noQuorum: v.exactOptional(v.array(record({ fromUs: amount, untilUs: amount }))),
@@ -474,7 +445,6 @@ export const measuresGuard = record({
       ),
       onTimeFrom: v.exactOptional(v.array(record({ client: text(1_000), atUs: amount }))),
       sent: v.exactOptional(record({ slow: counts, unanswered: counts })),
-      lateUs: v.exactOptional(v.array(amount)),
     }),
     ...consistencySeries,
     bands: v.array(record({ ...fault, fromUs: amount, untilUs: amount })),

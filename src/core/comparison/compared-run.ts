@@ -56,7 +56,7 @@ const comparedMetrics = [
   'successRate',
   'refusedShare',
   'failoverMs',
-  'answerGapMsMax',
+  'longestOutageMs',
   'latencyP50Ms',
   'latencyP99Ms',
   'messagesPerAnswer',

@@ -85,7 +85,7 @@ const findingRules: readonly StatementRule[] = [
   {
     say: (w) => (stated(w).length > 0 ? [] : otherColumns(w)),
     example: [
-      { answerGapMsMax: null, successRate: 0.5 },
+      { longestOutageMs: null, successRate: 0.5 },
       'In 20 seeds, no clear difference was found in availability. Latency and messages were not compared, because the rows were served too differently.',
     ],
   },
@@ -319,7 +319,7 @@ function stopping(w: RowWording): Sentence[] {
   if (counts.length > countsMax) return w.about(selected, 'damaged.rows', { what }, 'warning')
   return counts.flatMap(({ rows, fact }) => {
     const longestMs = max(rows, (row) => all[row]!.stopped!.longestMs)!
-    const time = measureValue('answerGapMsMax', longestMs)
+    const time = measureValue('longestOutageMs', longestMs)
     return w.about(rows, 'blocked', { ...fact, what, time, others: 'none' }, 'warning')
   })
 }
@@ -337,7 +337,7 @@ function staleRuns(w: RowWording): Sentence[] {
 function ineffectiveFaults(w: RowWording): Sentence[] {
   const selected = w.where(({ ineffective, setup }) => ineffective.length > 0 && !setup?.exclusion)
   const names = sharedFaults(selected.map((row) => w.comparison.rows[row]!)).map(({ kind, atMs }) =>
-    w.words('fault', { kind: textFor(`fault.kind.${kind}`), time: measureValue('answerGapMsMax', atMs) }),
+    w.words('fault', { kind: textFor(`fault.kind.${kind}`), time: measureValue('longestOutageMs', atMs) }),
   )
   return w.about(selected, 'ineffective', { count: names.length, names: nameList(names) })
 }

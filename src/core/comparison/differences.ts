@@ -118,11 +118,11 @@ export const differenceRules: readonly DifferenceRule[] = [
     example: [100, 80, 'a failover takes 100 ms instead of 80 ms'],
   },
   {
-    measure: 'answerGapMsMax',
+    measure: 'longestOutageMs',
     column: 'service',
     gapMin: 50,
     applies: ({ worseIn }) => !worseIn.includes('availability') && !worseIn.includes('failoverMs'),
-    example: [250, 200, 'the longest time without an answer is 250 ms instead of 200 ms'],
+    example: [250, 200, 'the longest outage is 250 ms instead of 200 ms'],
   },
   {
     measure: 'latencyP50Ms',

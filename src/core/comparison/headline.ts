@@ -11,7 +11,7 @@ const namedMax = 2
 /** In fewer of its runs, a row may only have been slow to recover. */
 const stoppedShareMin = 1 / 4
 /** They would repeat a difference in availability. */
-const otherServiceMeasures: readonly RankedMeasure[] = ['refusedShare', 'failoverMs', 'answerGapMsMax']
+const otherServiceMeasures: readonly RankedMeasure[] = ['refusedShare', 'failoverMs', 'longestOutageMs']
 
 export function headlineOf(w: RowWording): Sentence[] {
   const { ranked, rows, seeds } = w.comparison

@@ -2,7 +2,6 @@
 import { max, mean } from 'd3-array'
 import type { Experiment } from '../experiment/experiment.ts'
 import { lengthUs, union } from '../measure/availability/spans.ts'
-import { shownOutages } from '../measure/curves/curve-outages.ts'
 import { coarsened, meanStep, type Step } from '../measure/curves/steps.ts'
 import type { Measures } from '../measure/measures.ts'
 import type { Verdict } from '../model/verdict.ts'
@@ -80,7 +79,7 @@ export function runCurves({ experiment, measures, verdicts, data }: ChartedRun):
     consistent: reduced(reads?.right.length ? reads.right : untilViolation, endUs),
     faulty: reduced([{ fromUs: 0, value: 0 }, ...faulty], endUs),
     wrongUs: stride === 0 && isDamaged ? [violatedUs] : wrongReadsUs.filter((_, i) => i % stride === 0),
-    outageUs: max(shownOutages(measures), lengthUs) ?? 0,
+    outageUs: max(measures.outages, lengthUs) ?? 0,
   }
 }
 

@@ -5,7 +5,7 @@ import type { Experiment } from '../experiment/experiment.ts'
 import { campaignValues } from '../measure/metric-keys.ts'
 import { isClient } from '../model/identity.ts'
 import { dataAnswer } from '../narrative/result/data-answer.ts'
-import { serviceAnswer } from '../narrative/result/service-answer.ts'
+import { mainOutage, serviceAnswer } from '../narrative/result/service-answer.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import { assumptionOf, declaredChecks, spareCopiesOf } from './guarantees.ts'
 import { remedySubject, type Trial } from './remedy.ts'
@@ -30,22 +30,19 @@ export function remedyTrial(experiment: Experiment, eventsMax: number | null): T
   if (events > (eventsMax ?? Infinity)) return null
   const data = dataAnswer({ experiment, measures, verdicts, narratedEvents: [] })
   const service = serviceAnswer({ experiment, measures })
-  const { impact, disruptions, downtimes } = measures
   // An invariant that is switched off may just not apply any more, like that of a lease without leases.
   const invariants = protocolInfoOf(experiment).names.invariant
-  const values = campaignValues(measures)
   return {
     ...runFacts(experiment, measures, data),
     seed: experiment.seed,
-    measures: values,
+    measures: campaignValues(measures),
     subject: remedySubject({ data, service }),
     isServed:
       service.state === 'served' &&
       !verdicts.some(({ check, answer }) => answer === 'illegal' && isLivenessCheck(check)),
     violated: verdicts.filter(({ answer }) => answer === 'illegal').map(({ check }) => check),
-    lostQuorum: disruptions.some(({ cause }) => cause === 'no-quorum'),
-    endsInOutage: impact?.kind === 'outage' && impact.isOpen,
-    hasOutage: downtimes.length > 0,
+    lostQuorum: measures.disruptions.some(({ cause }) => cause === 'no-quorum'),
+    endsInOutage: mainOutage(measures)?.isOpen === true,
     guaranteedChecks: declaredChecks(experiment).filter((check) => !invariants.includes(check)),
     assumption: assumptionOf(experiment),
     spareCopies: spareCopiesOf(experiment),

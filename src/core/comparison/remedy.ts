@@ -18,7 +18,6 @@ export interface Trial extends ComparedRun {
   /** Whether the run shows that clients were served, which is more than finding no disruption. */
   readonly isServed: boolean
   readonly lostQuorum: boolean
-  readonly hasOutage: boolean
   readonly endsInOutage: boolean
   /** The checks of the clients' history that the settings guarantee. */
   readonly guaranteedChecks: readonly string[]
@@ -81,7 +80,7 @@ export interface RemedySearch {
 export const confirmationsNeeded = 5
 /** A change removes a disruption if at most this share of it remains. */
 const remainderMax = 1 / 3
-const disruptionMetrics = ['availability', 'answerGapMsMax', 'successRate'] as const
+const disruptionMetrics = ['availability', 'longestOutageMs', 'successRate'] as const
 
 interface ReservationRule {
   /** Its message is `remedy.reservation.<kind>`. */
@@ -202,7 +201,7 @@ export function effectsOf(
   const gains = disruptionMetrics.filter(
     (one) => countOf((a, b) => removedDisruptions(a, b).includes(one)) > 0,
   )
-  const service = (['availability', 'answerGapMsMax'] as const).filter(isWorse)
+  const service = (['availability', 'longestOutageMs'] as const).filter(isWorse)
   const costs = (['latencyP50Ms', 'messagesPerAnswer', 'latencyP99Ms'] as const).filter(isWorse)
   const reservations = reservationRules
     .map(({ kind, applies }) => ({ kind, count: countOf(applies) }))
@@ -222,11 +221,11 @@ function checksGivenUp(before: Trial, after: Trial): string[] {
   return before.guaranteedChecks.filter((check) => !after.guaranteedChecks.includes(check))
 }
 
-/** Of the time without service, an outage's time without any answer and the unanswered requests, those that are nearly gone. */
+/** Of the time without service, the longest outage and the unanswered requests, those that are nearly gone. */
 function removedDisruptions(before: Trial, after: Trial): ComparedMetric[] {
   return disruptionMetrics.filter((metric) => {
     const [earlier, now] = [before.measures[metric], after.measures[metric]]
-    if (earlier === null || now === null || (metric === 'answerGapMsMax' && !before.hasOutage)) return false
+    if (earlier === null || now === null) return false
     return badness(metric, earlier) > 0 && badness(metric, now) <= remainderMax * badness(metric, earlier)
   })
 }

@@ -5,7 +5,7 @@ import { findFaultKind } from '../fault/kinds/index.ts'
 import { unreachedFaults } from '../fault/unreached-faults.ts'
 import { lengthUs } from '../measure/availability/spans.ts'
 import type { Measures } from '../measure/measures.ts'
-import { recoveryMsMax } from '../measure/metrics.ts'
+import { neverRecovered } from '../measure/recovery.ts'
 import type { DataAnswer } from '../narrative/result/result.ts'
 import { wasSandbox } from '../workload/workload.ts'
 import type { RunFacts } from './compared-run.ts'
@@ -36,7 +36,7 @@ export function runFacts(
     ...inert.map(({ kind, fromUs }) => ({ kind, atMs: fromUs / 1000 })),
     ...unreachedFaults(experiment.faults, measures.faults).map(({ kind, atMs }) => ({ kind, atMs })),
   ]
-  const outage = measures.downtimes.at(-1)
+  const outage = measures.outages.at(-1)
   const isCut = cutsLeader(experiment, measures)
   return {
     data: dataOf(answer, measures),
@@ -68,14 +68,6 @@ export function cutsLeader(experiment: Experiment, { faults, leaders }: Measures
   const [largest = [], next = []] = partition.sides.toSorted((a, b) => b.length - a.length)
   if (largest.length === next.length) return null
   return !largest.includes(leader.node) && partition.sides.flat().includes(leader.node)
-}
-
-/** Whether the run ended in an outage, which needs no fault, or in a fault's disruption. */
-export function neverRecovered(measures: Measures): boolean {
-  return (
-    recoveryMsMax(measures) === Infinity ||
-    measures.recoveries.some(({ interrupted, recoveryMs }) => interrupted && recoveryMs === null)
-  )
 }
 
 /** The answer about data, with the kind of damage that its count refers to. */

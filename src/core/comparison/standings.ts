@@ -20,7 +20,7 @@ export const rankedMeasures = [
   'availability',
   'refusedShare',
   'failoverMs',
-  'answerGapMsMax',
+  'longestOutageMs',
   'latencyP50Ms',
   'messagesPerAnswer',
 ] as const satisfies readonly ComparedMeasure[]
@@ -95,7 +95,7 @@ function isClearlyWorse(
   damage: DamageKind | null,
 ): boolean {
   // A time in doubt matters from the same size on as any other wait.
-  const sized = measure === 'inDoubtMsMax' ? 'answerGapMsMax' : measure
+  const sized = measure === 'inDoubtMsMax' ? 'longestOutageMs' : measure
   // A row that has stopped refuses nothing.
   if (measure === 'refusedShare' && isLarge('availability', b.mean.availability, a.mean.availability))
     return false
@@ -110,7 +110,7 @@ function isClearlyWorse(
 }
 
 function areComparable(measure: RankedMeasure, a: Contender, b: Contender): boolean {
-  if (['availability', 'failoverMs', 'answerGapMsMax'].includes(measure)) return true
+  if (['availability', 'failoverMs', 'longestOutageMs'].includes(measure)) return true
   if (a.requests !== b.requests) return false
   const isClose = (share: 'availability' | 'successRate' | 'refusedShare'): boolean =>
     Math.abs((a.mean[share] ?? 0) - (b.mean[share] ?? 0)) <= serviceGapMax

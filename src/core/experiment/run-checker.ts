@@ -9,10 +9,8 @@ import { enforcedLiveness } from './budget/liveness.ts'
 import { checkSetup } from './run-setup.ts'
 import type { Measures } from '../measure/measures.ts'
 import { createMeter, meterOptions, type Baseline, type Meter, type MeterOptions } from '../measure/meter.ts'
-import { clientIds, nodeIdsOf } from '../model/identity.ts'
 import { maelstromSettings } from '../model/external/maelstrom-settings.ts'
 import type { AbortNote } from '../model/external/process-note.ts'
-import { topologyOf } from '../model/settings/sites.ts'
 import type { Verdict } from '../model/verdict.ts'
 import { completeConfig, type Protocol } from '../protocol/contract.ts'
 import { protocolOf } from '../protocol/protocol-of.ts'
@@ -55,7 +53,6 @@ export function runMeterOptions(
     isTrafficOff: (experiment.workload.ratePerSecond ?? Infinity) <= idleRatePerSecond,
     isQuorumKnown: isQuorumKnown({ experiment, info: protocol }),
     system: systemModelOf(placed, protocol),
-    topology: topologyOf(nodeIdsOf(experiment), clientIds(experiment.workload.clients), placed),
     ...(protocol.shardLeaders !== undefined && {
       shardLeaders: protocol.shardLeaders(completeConfig(protocol.configFields, experiment.config)),
     }),

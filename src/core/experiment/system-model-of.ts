@@ -21,7 +21,6 @@ export function systemModelOf(experiment: Experiment, info: ProtocolInfo): Syste
   const { nodes, config, workload } = experiment
   const cluster = { ...clusterOf(info, nodes, config), nodes: nodeIdsOf(experiment) }
   const recoveryMs = faultModel.recoveryMs(cluster.config)
-  const { policy } = workload
   return {
     ...topologyOf(cluster.nodes, clientIds(workload.clients), experiment),
     needs: faultModel.needs?.(cluster) ?? null,
@@ -30,13 +29,5 @@ export function systemModelOf(experiment: Experiment, info: ProtocolInfo): Syste
     isPinned: workload.targeting === 'home',
     recoveryUs: recoveryMs === null ? unknownSystem.recoveryUs : recoveryMs * 1000,
     timeoutUs: 1000 * Math.min(...(faultModel.timeouts ?? []).map((name) => Number(cluster.config[name]))),
-    retries: {
-      timeoutUs: policy.timeout === 'fixed' ? policy.timeoutMs * 1000 : null,
-      followsRedirects: policy.retries > 0,
-      backsOff: policy.backOff.kind !== 'none' && policy.backOff.baseMs > 0,
-      hedges: policy.hedgeAfterMs !== null,
-      hasBreaker: policy.breaker !== null,
-      hasBulkhead: policy.bulkhead !== null,
-    },
   }
 }

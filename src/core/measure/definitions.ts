@@ -12,6 +12,23 @@ const versions: readonly { readonly version: number; readonly redefined: readonl
   { version: 5, redefined: ['availability', 'outages', 'longestOutageMs', 'recoveryMs'] },
   { version: 9, redefined: ['availability', 'outages', 'longestOutageMs', 'recoveryMs'] },
   { version: 10, redefined: [] },
+  {
+    version: 11,
+    redefined: [
+      'availability',
+      'outages',
+      'longestOutageMs',
+      'recoveryMs',
+      'successRate',
+      'onTimeShare',
+      'latencyP50Ms',
+      'latencyP99Ms',
+      'lostWrites',
+      'inDoubtMax',
+      'inDoubtAtEnd',
+      'inDoubtMsMax',
+    ],
+  },
 ]
 
 /** A new version is also the format number of campaign files, so it must exceed theirs in src/host/stored-formats.ts. */

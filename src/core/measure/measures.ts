@@ -1,10 +1,11 @@
+import type { ClientSpan } from './account/account.ts'
+import type { Outage, UnservedKeys } from './account/outages.ts'
+import type { WorstPeriod } from './account/worst-period.ts'
 import type { NodeId } from '../model/identity.ts'
 import type { TraceEvent } from '../trace/event.ts'
 import type { ProcessorWaits } from '../trace/processor-waits.ts'
-import type { Impact } from './availability/impact.ts'
 import type { Requests } from './availability/request-counts.ts'
 import type { RequestSeries } from './availability/request-log.ts'
-import type { ClientSpan, NotMeasurable } from './availability/service-log.ts'
 import type { Consistency, ConsistencySeries } from './consistency/consistency.ts'
 import type { CommandRejection } from './command-log.ts'
 import type { Curves } from './curves/steps.ts'
@@ -12,7 +13,7 @@ import type { DamageCount } from './damage-count.ts'
 import type { InterventionReport } from './intervention-log.ts'
 import type { Blame, DataRemainder, ServiceRemainder } from '../model/results/blame.ts'
 import type { Disruption, QuorumSpan } from '../model/results/disruption.ts'
-import type { LostTime } from '../model/results/lost-time.ts'
+import type { LostTime, ReasonSum } from '../model/results/lost-time.ts'
 import type { MissedWrite } from '../model/results/missed-write.ts'
 import type { LargestWait } from '../model/results/wait-chain.ts'
 import type { WriteFate } from '../model/results/write-fate.ts'
@@ -25,27 +26,24 @@ import type { Said } from './note-log.ts'
 import type { Reading } from './metrics.ts'
 import type { SiteMeasures } from './site-measures.ts'
 
-/** A run's metrics. Times `…Us` are in microseconds since its start, `…Ms` in milliseconds. */
+/** A run's metrics. Times `…Us` are in microseconds since its start, `…Ms` in milliseconds. They are taken at the workload's end. */
 export interface Measures {
   /** The operations by outcome; one still open at the end is `info`. The final reads are not counted. */
   readonly operations: { readonly ok: number; readonly fail: number; readonly info: number }
   /** The same operations by whether they were answered within `deadlineMs`. */
   readonly requests: Requests
-  /**
-   * How clients were served worst; null if every request after start-up was on time, or if `availability` is null. What
-   * this computer's stalls excuse counts only if there is nothing else.
-   */
-  readonly impact: Impact | null
+  /** Null if no request missed after start-up and there was no outage, or if `availability` is null. */
+  readonly worst: WorstPeriod | null
   /** Acknowledged operations per second, from the first invocation to the end of the workload. */
   readonly throughputPerSecond: number
   /** The latency of acknowledged operations, at most 0.4 % above the true value; null when there are none. */
   readonly latencyMs: Latency | null
-  /** The same without the operations that were acknowledged after the end of the workload. Omitted if there are none. */
-  readonly latencyAtEndMs?: Latency | null
-  /** The time in which a client was served over the total time, averaged over the clients; see docs/metrics.md. */
+  /** The mean of the curve of service; see docs/metrics.md. */
   readonly availability: number | null
-  /** The reason why `availability` is null. */
-  readonly notMeasurable: NotMeasurable | null
+  /** The area above that curve. Null if `availability` is. */
+  readonly lostMs: number | null
+  /** Why `availability` is null: no client sent a request, or none was answered or missed after start-up. */
+  readonly notMeasurable: 'no-requests' | 'too-short' | null
   /** A request that takes longer counts against availability. */
   readonly deadlineMs: number
   /** The time at which startup ended and the measurement of availability began; null if `availability` is. */
@@ -57,22 +55,17 @@ export interface Measures {
   readonly served: number | null
   /** The failed operations that count as answered: the application or concurrency control rejected them. */
   readonly rejections: number
-  /** The fraction of the measured time outside of outages. Null if `availability` is null. */
-  readonly uptime: number | null
-  /** Outages: the stalls in which answers had stopped, and were not merely slow. */
-  readonly downtimes: readonly Downtime[]
+  /** In order of time. */
+  readonly outages: readonly Outage[]
   readonly longestOutageMs: number
-  /** The longest period in which no client was served on time. */
-  readonly longestUnservedMs: number
-  /**
-   * The longest time from a moment at which a request was pending until the next answer to any client. Unlike an outage,
-   * it has no minimum. Absent if `availability` is null, and in the runs of releases up to 0.5.0.
-   */
-  readonly answerGapMsMax?: number
+  /** The times in which the cluster lacked the nodes for some keys that clients asked for. Omitted if there are none. */
+  readonly unservedKeys?: readonly UnservedKeys[]
+  /** The time that all clients together lost, in order, with the reasons that the cluster's state gives. See `lostParts`. */
+  readonly losses: readonly ReasonSum[]
   /** The request that was in flight longest between start-up and the end, cut to that period. Absent if `availability` is null. */
   readonly slowestRequest?: ClientSpan
-  /** Periods in which clients waited and none got an answer. Liveness is checked against these. */
-  readonly stalls: readonly Downtime[]
+  /** For the check of liveness alone: the periods in which all clients waited and none got an answer. */
+  readonly stalls: readonly Outage[]
   /** In order of start. Empty if `availability` is null. */
   readonly disruptions: readonly Disruption[]
   /** The blame for lost or wrong data. Omitted if the data was not damaged, or if no re-run was asked for. */
@@ -81,17 +74,17 @@ export interface Measures {
   readonly missedWrite?: MissedWrite
   /** Those of the user's unanswered or lost writes whose fate the nodes' files show. Omitted if there are none, and up to 0.9.0. */
   readonly writeFates?: readonly WriteFate[]
-  /** The blame for `impact`. Its `missed` are those of the whole re-run, or 0 if all lie in start-up. Omitted likewise. */
+  /** The blame for `worst`. Its `missed` are those of the whole re-run, or 0 if all lie in start-up. Omitted likewise. */
   readonly serviceBlame?: Blame<ServiceRemainder>
   /** The reasons for which the late requests waited. Omitted if there are none, if the nodes state no waits, and up to 0.9.0. */
   readonly lostTime?: LostTime
   /** For `why.wait`: the largest wait in the period of the answer about service. Omitted if unknown, and up to 0.8.0. */
   readonly largestWait?: LargestWait
-  /** What the nodes said in the period of `degradedPeriod`. Omitted without `impact`, and by releases before 0.6.0. */
+  /** What the nodes said in the worst period. Omitted without one, and by releases before 0.6.0. */
   readonly said?: Said
   /** How often they say each kind of thing in a whole re-run without faults, after start-up. Omitted without one. */
   readonly saidWithoutFaults?: readonly { readonly kind: string; readonly count: number }[]
-  /** The availability that the reads alone show; null without reads or `availability`. */
+  /** The availability that the reads alone show; null without reads or `availability`, and in campaigns. */
   readonly readAvailability: number | null
   readonly writeAvailability: number | null
   /** Null if the nodes that the protocol needs are unknown. */
@@ -112,8 +105,6 @@ export interface Measures {
   /** The leaders in order. The first does not count as a change. */
   readonly leaders: readonly Leadership[]
   readonly leaderChanges: number
-  /** The same without the changes after the end of the workload. Omitted if there are none. */
-  readonly leaderChangesAtEnd?: number
   /** Set if the protocol has a fixed leader or no lasting one. `leaderChanges` is then 0. */
   readonly hasNoElections?: true
   readonly faults: readonly FaultReport[]
@@ -166,14 +157,6 @@ export interface Latency {
   readonly p99: number
   readonly mean: number
   readonly max: number
-}
-
-/** A period within the workload phase. */
-export interface Downtime {
-  readonly fromUs: number
-  readonly untilUs: number
-  /** True when the workload ended first. */
-  readonly isOpen: boolean
 }
 
 export interface Recovery {

@@ -1,31 +1,26 @@
+import type { ServiceAccount } from './account/account.ts'
+import { ClusterLog } from './disruption/cluster-log.ts'
+import { availabilityOfKind, serviceOf, type RunFacts } from './account/service-figures.ts'
+import { meanOver } from './account/curve.ts'
+import { addProcessorWait } from '../trace/processor-waits.ts'
 import type { Fault } from '../model/fault.ts'
 import { isClient, type NodeId } from '../model/identity.ts'
-import { isIdleAt } from '../model/external/idle-clients.ts'
 import { isWorkloadChange, type Intervention } from '../model/intervention.ts'
 import type { MaelstromWorkload } from '../model/external/maelstrom-settings.ts'
 import { isCommandRejectedNote, isRebalancedNote, isRoleNote } from '../model/note.ts'
-import type { Topology } from '../model/settings/sites.ts'
 import { systemNoteOf } from '../model/external/system-note.ts'
 import { linkConditions, LinkMatcher } from '../moves/links.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
 import { isAnswer } from './availability/answer.ts'
-import { availabilityFigures, availabilitySeries } from './availability/availability.ts'
-import { ClientGroups } from './availability/client-groups.ts'
-import { degradedPeriod, impactBesideStalls, impactOf } from './availability/impact.ts'
 import { RequestLog } from './availability/request-log.ts'
-import { ServiceLog } from './availability/service-log.ts'
-import { union } from './availability/spans.ts'
+import { common, union, type Span } from './availability/spans.ts'
 import { ConsistencyMeter, type ConsistencyOptions } from './consistency/consistency-meter.ts'
 import { wrongReadKindOf } from './consistency/wrong-reads.ts'
-import { timesOf } from './curves/curve-outages.ts'
 import { ReadCurveLog } from './curves/read-curve.ts'
-import { ServedCurve } from './curves/served-curve.ts'
-import { withinGaps } from './curves/steps.ts'
+import { bounded, meanStep, withinGaps } from './curves/steps.ts'
 import { UpToDateCurve } from './curves/up-to-date-curve.ts'
 import type { DiskOptions } from '../trace/replica-disks.ts'
 import { DamageCounter } from './damage-count.ts'
-import { DisruptionLog } from './disruption/disruption-log.ts'
-import { excuseOf } from './disruption/excused-requests.ts'
 import { unknownSystem, type SystemModel } from './disruption/system-model.ts'
 import { EpisodeLog } from './episode-log.ts'
 import { FaultLog } from './fault-log.ts'
@@ -39,7 +34,7 @@ import { NoteLog, type NoteText, type Said } from './note-log.ts'
 import { recoveriesOf } from './recovery.ts'
 import { Windows } from './windows.ts'
 import { SiteMeter } from './site-measures.ts'
-import { lacksQuorum } from './disruption/quorum-track.ts'
+import { lacksQuorum, quorumTrack } from './disruption/quorum-track.ts'
 
 /** No default deadline is shorter: below it, a live run would measure the machine's scheduling. */
 export const shortestDefaultDeadlineMs = 100
@@ -62,7 +57,7 @@ export interface MeterOptions extends Partial<Baseline> {
   readonly interventions?: readonly Intervention[]
   /** The trace lacks the messages between nodes, so they are not counted. */
   readonly hidesNodeMessages?: boolean
-  /** Default: true. False saves what only charts and rows show: the curves, latency by window, the Quorum track and the clients' causes. */
+  /** Default: true. False saves what only charts and rows show: the curves, latency by window, and the availability of reads and of writes. */
   readonly charted?: boolean
   /** If omitted, consistency is not measured. */
   readonly consistency?: ConsistencyOptions
@@ -74,8 +69,6 @@ export interface MeterOptions extends Partial<Baseline> {
   readonly isQuorumKnown?: boolean
   /** If omitted, disruptions are explained only by causes that hold for any protocol. */
   readonly system?: SystemModel
-  /** If omitted, the faults are taken to treat all clients alike. */
-  readonly topology?: Topology
   /** For a cluster whose shards have their own leaders: their role, and the number of shards. */
   readonly shardLeaders?: { readonly role: string; readonly count: number }
   /** The protocol has a fixed leader or no lasting one. */
@@ -113,6 +106,8 @@ export interface Meter {
   workUntil(timeUs: number): boolean
   /** Returns all measures as of the last event. */
   snapshot(): Measures
+  /** The account from which the measures of service are read; null if service is not measurable. */
+  account(): ServiceAccount | null
   /** The lost writes, as `seq` of their `invoked` events. */
   lostWrites(): ReadonlySet<number>
 }
@@ -128,14 +123,16 @@ class RunMeter implements Meter {
   readonly #isCharted: boolean
   readonly #windows: Windows
   readonly #requests: RequestLog
-  readonly #groups: ClientGroups
-  readonly #service: ServiceLog
+  readonly #startupUsMax: number | null
+  readonly #cluster: ClusterLog
+  readonly #processorWaits: Span[] = []
+  /** The times of the faults, heals and interventions. */
+  readonly #movesUs: number[] = []
+  #firstFaultUs = Infinity
   readonly #faults: FaultLog
   readonly #interventions: InterventionLog
-  readonly #disruptions: DisruptionLog
   readonly #notes: NoteLog | null
   readonly #consistency: ConsistencyMeter
-  readonly #served: ServedCurve | null
   readonly #isQuorumKnown: boolean
   readonly #reads: ReadCurveLog | null
   readonly #upToDate: UpToDateCurve | null
@@ -147,9 +144,6 @@ class RunMeter implements Meter {
   readonly #leaders: Leadership[] = []
   /** The latest leader, until it steps down or crashes. */
   #currentLeader: string | null = null
-  /** The homes of the clients, if they are idle at nodes that do not lead, and the nodes that claim to. */
-  readonly #idleHomes: Topology['homes'] | null
-  readonly #claimants = new Set<NodeId>()
   /** New epochs that a leader began without having lost its role. */
   #renewals = 0
   /** A wiped leader can be elected for the same epoch again, which `#leaders` does not list twice. */
@@ -179,8 +173,6 @@ class RunMeter implements Meter {
     .filter(({ fold }) => fold !== undefined)
     .map(({ fold }) => ({ key: fold!.key, fold: fold!.create() }))
   #isWorkOver = false
-  /** Null until an operation of the workload is acknowledged after its end. */
-  #atEnd: Pick<Measures, 'latencyAtEndMs'> | null = null
   /** The start of the final reads, if the liveness monitor prolonged the workload beyond the measured time. */
   #finalReadsUs: number | null = null
 
@@ -193,7 +185,6 @@ class RunMeter implements Meter {
     this.#deadlineMs = deadlineMs
     this.#hidesNodeMessages = options.hidesNodeMessages ?? false
     this.#isCharted = options.charted ?? true
-    this.#served = this.#isCharted ? new ServedCurve(options.isTrafficOff ?? false, deadlineMs * 1000) : null
     this.#isQuorumKnown = options.isQuorumKnown ?? true
     const readKind = this.#isCharted ? wrongReadKindOf(options.consistency?.workload) : null
     const reads = readKind === null ? null : new ReadCurveLog(readKind, windowUs)
@@ -206,74 +197,63 @@ class RunMeter implements Meter {
     this.#upToDate = this.#isCharted && options.upToDate ? new UpToDateCurve(options.upToDate) : null
     this.#interventions = new InterventionLog(options.interventions ?? [])
     const system = options.system ?? unknownSystem
-    this.#idleHomes = system.idlesClients === true ? system.homes : null
     this.#sites = new SiteMeter(system.sites ?? [])
     this.#faults = new FaultLog(new LinkMatcher(links), system.timeoutUs, options.consistency?.isSystem)
-    this.#disruptions = new DisruptionLog(system, deadlineMs * 1000, this.#isCharted)
+    this.#cluster = new ClusterLog(system, options.isTrafficOff ?? false)
     this.#notes = this.#isCharted && options.noteText !== undefined ? new NoteLog(options.noteText) : null
     this.#hasNoElections = options.hasNoElections ?? false
     this.#shardLeaders = options.shardLeaders
     this.#requests = new RequestLog(deadlineMs * 1000, windowUs)
-    this.#groups = new ClientGroups(options.topology ?? null, system.isPinned)
-    this.#service = new ServiceLog(
-      { deadlineUs: deadlineMs * 1000, startupUsMax: startupMsMax === null ? null : startupMsMax * 1000 },
-      this.#groups,
-      ({ fromUs, untilUs }) =>
-        this.#disruptions.setbackUs(fromUs, {
-          faults: this.#faults.suspects(),
-          interferences: this.#interventions.interferences(),
-          admitted: admittedNodes(this.#interventions.reports(this.#workUntilUs)),
-          endUs: untilUs,
-        }),
-    )
+    this.#startupUsMax = startupMsMax === null ? null : startupMsMax * 1000
   }
 
   observe(event: TraceEvent): void {
     this.#traffic?.observe(event)
     const { kind, timeUs } = event
+    // An operation that completes at the last instant is within the workload phase, but an operation that begins at
+    // that instant is not.
+    if (
+      !this.#isWorkOver &&
+      (timeUs > this.#workUntilUs || (timeUs === this.#workUntilUs && kind !== 'completed'))
+    ) {
+      this.#isWorkOver = true
+      this.#consistency.endWorkload(this.#workUntilUs)
+    }
     const isTraffic = kind === 'sent' || kind === 'delivered' || kind === 'fired'
     if (isTraffic) this.#consistency.advance(timeUs)
     else this.#consistency.observe(event)
     this.#lastEventUs = timeUs
     this.#nowUs = Math.min(timeUs, this.#workUntilUs)
     this.#windows.advance(this.#nowUs)
-    // An operation that completes at the last instant is within the workload phase, but an operation that begins at
-    // that instant is not.
-    if (timeUs > this.#workUntilUs || (timeUs === this.#workUntilUs && kind !== 'completed'))
-      this.#isWorkOver = true
     this.#interventions.observe(event, this.#isWorkOver)
     if (!this.#isWorkOver) for (const { fold } of this.#folds) fold.observe(event)
-    if (kind === 'sent' || (kind === 'delivered' && this.#isCharted)) return this.#onMessage(event, kind)
+    if (kind === 'sent') return this.#onSent(event)
     if (isTraffic) return
     if (!this.#isWorkOver) this.#upToDate?.observe(event)
     if (kind === 'synced' || (kind === 'started' && !this.#isWorkOver)) this.#live.observe(event)
     if (kind === 'wrote' || kind === 'synced') return
-    this.#disruptions.observe(event, this.#isWorkOver)
+    this.#cluster.observe(event, this.#isWorkOver)
     if (!this.#isWorkOver) this.#notes?.observe(event)
     switch (kind) {
       case 'invoked':
         if (this.#isWorkOver) return
         this.#firstInvokedUs ??= event.timeUs
-        this.#served?.sent(event.client, timeUs, event.operation)
-        return this.#service.sent(event.client, event.timeUs, this.#requests.invoked(event))
+        return this.#requests.invoked(event)
       case 'completed':
         return this.#onCompleted(event)
       case 'injected':
         this.#windows.faultsChanged()
         this.#faults.injected(event)
-        this.#groups.injected(event)
-        if (!this.#faults.isLinkCondition(event.fault)) this.#service.faultInjected(timeUs)
+        if (!this.#faults.isLinkCondition(event.fault)) this.#onMove(timeUs)
         return
       case 'intervened':
-        if (event.deed.kind === 'traffic')
-          this.#served?.trafficChanged(timeUs, event.deed.ratePerSecond === 0)
-        if (!isWorkloadChange(event.deed)) this.#service.faultInjected(timeUs)
+        if (!isWorkloadChange(event.deed)) this.#onMove(timeUs)
         return
       case 'administered':
         return this.#faults.commands.administered(event)
       case 'healed':
         this.#windows.faultsChanged()
-        this.#groups.healed(event)
+        this.#movesUs.push(timeUs)
         return this.#faults.healed(event)
       case 'monitored':
         this.#finalReadsUs = event.workloadEndUs
@@ -283,10 +263,10 @@ class RunMeter implements Meter {
         return
       case 'starved':
         this.#processorWaitMs = Math.max(this.#processorWaitMs, event.waitedUs / 1000)
-        return
+        return addProcessorWait(this.#processorWaits, event)
       case 'crashed':
         if (event.node === this.#currentLeader) this.#currentLeader = null
-        return this.#onClaim(event.node, false, timeUs)
+        return
       case 'wiped':
         this.#isLastLeaderWiped ||= event.node === this.#leaders.at(-1)?.node
         return
@@ -319,21 +299,14 @@ class RunMeter implements Meter {
     const live = this.#live.figures
     const ended = ok + fail + info
     const misses = this.#requests.misses(this.#nowUs)
-    const service = this.#service.service(this.#nowUs, this.#isWorkOver, misses)
-    const period = typeof service === 'string' ? { fromUs: 0, untilUs: this.#nowUs } : service.period
-    const requests = this.#requests.totals(misses, period, this.#lastEventUs)
-    const countedRequests = requests.onTime + requests.slow + requests.unanswered
-    const load = this.#windows.series(this.#nowUs)
-    const figures = availabilityFigures(service)
-    const sites = this.#sites.snapshot(service)
     const interventions = this.#interventions.reports(this.#workUntilUs)
-    const { idleQuorum, ...disruptions } = this.#disruptions.figures(
-      service,
-      this.#faults.suspects(),
-      this.#interventions.interferences(),
-      this.#nowUs,
-      admittedNodes(interventions),
-    )
+    const run = this.#runFacts()
+    const service = serviceOf(run)
+    const { account, curve, figures } = service
+    const requests = this.#requests.totals(misses, account?.period.fromUs ?? 0)
+    const answers = requests.onTime + requests.slow
+    const load = this.#windows.series(this.#nowUs)
+    const sites = this.#sites.snapshot(account)
     const consistency = this.#consistency.snapshot(this.#finalReadsUs ?? this.#workUntilUs)
     const isWorking = this.#isWorkOver || this.#requests.pendingCount > 0
     const workloadUs = (isWorking ? this.#nowUs : this.#lastCompletedUs) - (this.#firstInvokedUs ?? 0)
@@ -341,57 +314,49 @@ class RunMeter implements Meter {
     const series = {
       ...load,
       ...consistency.series,
-      availability: availabilitySeries(service, load.windowUs, load.throughput.length),
+      availability: load.throughput.map((_, i) =>
+        meanOver(
+          curve,
+          common(
+            { fromUs: i * load.windowUs, untilUs: (i + 1) * load.windowUs },
+            { fromUs: 0, untilUs: this.#nowUs },
+          ),
+        ),
+      ),
       requests: this.#requests.series(misses, load.throughput.length),
       bands: this.#faults.bands(this.#nowUs),
     }
-    const deadlineUs = this.#deadlineMs * 1000
-    const waits = this.#disruptions.processorWaits
-    const beside =
-      waits.length === 0
-        ? null
-        : impactBesideStalls(
-            service,
-            misses,
-            requests,
-            deadlineUs,
-            excuseOf(waits, disruptions.disruptions, deadlineUs),
-          )
     const messages = this.#hidesNodeMessages ? null : this.#messages
     const { keys, moved } = this.#rebalanced
-    const leaderChanges = this.#leaderChanges()
-    const leaderChangesAtEnd = this.#leaderChangesAtEnd ?? leaderChanges
-    const impact = beside?.impact ?? impactOf(service, misses, requests, deadlineUs)
-    const track = this.#isQuorumKnown ? (disruptions.quorum ?? idleQuorum ?? []) : []
-    const lost = timesOf(track, 'lost')
-    // The other shards serve while one has no leader.
-    const blocked = union([...lost, ...(this.#shardLeaders ? [] : timesOf(disruptions.quorum, 'no-leader'))])
-    const evidence = { service, misses, impact, track: disruptions.quorum, lost, blocked, deadlineUs }
-    const settledUs = this.#served?.settledUs(evidence, this.#nowUs, this.#service.isStarting) ?? Infinity
-    const availabilityCurve = this.#served?.curve(evidence, this.#nowUs) ?? { served: [] }
-    const noQuorum = withinGaps(union(track.filter(lacksQuorum)), availabilityCurve.served)
-    const said = this.#said({ impact, startupMs: figures.startupMs, faults, interventions })
+    const isSettled = this.#isWorkOver || !this.#isCharted
+    const settledUs = isSettled ? Infinity : service.settledUs()
+    const noQuorum = withinGaps(
+      union(this.#isQuorumKnown ? (run.quorum ?? []).filter(lacksQuorum) : []),
+      curve,
+    )
+    const said = this.#said({ ...figures, faults, interventions })
+    const kindAvailability = (kind: 'reads' | 'writes'): number | null =>
+      account !== null && this.#isCharted ? availabilityOfKind(kind, account, run) : null
     return {
       operations: { ok, fail, info: info + this.#requests.pendingCount },
       requests,
-      impact,
       ...(said !== null && { said }),
       throughputPerSecond: workloadUs > 0 ? (this.#okInTime * 1_000_000) / workloadUs : 0,
       latencyMs: latencyMsOf(this.#latency),
-      ...this.#atEnd,
       ...figures,
-      ...disruptions,
+      readAvailability: kindAvailability('reads'),
+      writeAvailability: kindAvailability('writes'),
+      quorum: run.requests.length === 0 ? null : run.quorum,
       deadlineMs: this.#deadlineMs,
       rejections: this.#servedCount - ok,
-      served: countedRequests === 0 ? null : this.#servedCount / countedRequests,
-      recoveries: recoveriesOf({ ...figures, ...disruptions, faults, series }),
+      served: answers + requests.unanswered === 0 ? null : answers / (answers + requests.unanswered),
+      recoveries: recoveriesOf({ ...figures, faults, series, requests }),
       messagesPerOperation: messages === null || ended === 0 ? null : messages / ended,
-      ...(messages !== null && this.#servedCount > 0 && { messagesPerAnswer: messages / this.#servedCount }),
+      ...(messages !== null && answers > 0 && { messagesPerAnswer: messages / answers }),
       ...(keys > 0 && { keysMovedShare: moved / keys }),
       attemptsPerOperation: this.#messages === null || ended === 0 ? null : this.#attempts / ended,
       leaders: [...this.#leaders],
-      leaderChanges,
-      ...(leaderChangesAtEnd !== leaderChanges && { leaderChangesAtEnd }),
+      leaderChanges: this.#leaderChangesAtEnd ?? this.#leaderChanges(),
       ...(this.#hasNoElections && { hasNoElections: true }),
       faults,
       ...(this.#episodes.reports.length > 0 && { episodes: this.#episodes.reports }),
@@ -400,9 +365,6 @@ class RunMeter implements Meter {
       ...(interventions.length > 0 && { interventions }),
       ...(this.#slowestSpeed < 1 && { slowestSpeed: this.#slowestSpeed }),
       ...(this.#processorWaitMs > 0 && { processorWaitMs: this.#processorWaitMs }),
-      ...(beside !== null && {
-        processorWaits: { periods: [...waits], excused: beside.excused, excusesAll: beside.impact === null },
-      }),
       ...(damage !== null && { damage }),
       ...(live !== null && { live }),
       ...(this.#traffic !== null && { maelstrom: this.#traffic.traffic }),
@@ -410,11 +372,11 @@ class RunMeter implements Meter {
         folded: Object.fromEntries(this.#folds.map(({ key, fold }) => [key, fold.value()])),
       }),
       consistency: consistency.totals,
-      ...(this.#served !== null && {
+      ...(this.#isCharted && {
         curves: {
-          ...availabilityCurve,
+          served: bounded(curve, meanStep),
           ...(noQuorum.length > 0 && { noQuorum }),
-          ...(settledUs < this.#nowUs && !this.#isWorkOver && { settledUs }),
+          ...(settledUs < this.#nowUs && { settledUs }),
           reads: this.#reads?.curve(this.#finalReadsUs ?? this.#workUntilUs) ?? null,
           upToDate: this.#upToDate?.steps(this.#nowUs) ?? null,
         },
@@ -423,9 +385,41 @@ class RunMeter implements Meter {
     }
   }
 
+  account(): ServiceAccount | null {
+    return serviceOf(this.#runFacts()).account
+  }
+
   lostWrites(): ReadonlySet<number> {
     const losses = this.#consistency.losses(this.#finalReadsUs ?? this.#workUntilUs)
     return new Set(losses.flatMap(({ calls }) => calls.map(({ seq }) => seq)))
+  }
+
+  #runFacts(): RunFacts {
+    const admitted = admittedNodes(this.#interventions.reports(this.#workUntilUs))
+    const moves = {
+      faults: this.#faults.suspects(),
+      interferences: this.#interventions.interferences(),
+      deadlineUs: this.#deadlineMs * 1000,
+      endUs: this.#nowUs,
+    }
+    const history = this.#cluster.history({ ...moves, admitted })
+    return {
+      ...moves,
+      history,
+      quorum: quorumTrack(history),
+      isQuorumKnown: this.#isQuorumKnown,
+      requests: this.#requests.requests(this.#nowUs),
+      idle: this.#cluster.idle([...this.#requests.clients]),
+      startupUsMax: this.#startupUsMax,
+      firstFaultUs: this.#firstFaultUs,
+      movesUs: this.#movesUs,
+      processorWaits: this.#processorWaits,
+    }
+  }
+
+  #onMove(timeUs: number): void {
+    this.#firstFaultUs = Math.min(this.#firstFaultUs, timeUs)
+    this.#movesUs.push(timeUs)
   }
 
   #leaderChanges(): number {
@@ -434,64 +428,38 @@ class RunMeter implements Meter {
     return this.#hasNoElections ? 0 : elections + shardLeaderChanges
   }
 
-  #said(run: Required<Pick<Measures, 'impact' | 'startupMs' | 'faults' | 'interventions'>>): Said | null {
-    if (this.#notes === null || run.impact === null) return null
-    const { fromUs, untilUs } = degradedPeriod(run)
+  #said(run: Required<Pick<Measures, 'worst' | 'startupMs' | 'faults' | 'interventions'>>): Said | null {
+    if (this.#notes === null || run.worst === null) return null
+    const { fromUs, untilUs } = run.worst
     const disturbedUs = Math.min(
-      run.impact.fromUs,
+      fromUs,
       run.faults.find(({ fault }) => !this.#faults.isLinkCondition(fault))?.fromUs ?? Infinity,
       run.interventions.find(({ action }) => !isWorkloadChange(action))?.atUs ?? Infinity,
     )
-    return this.#notes.saidIn(
-      { fromUs, untilUs: Math.min(untilUs, this.#nowUs) },
-      { fromUs: run.startupMs! * 1000, untilUs: disturbedUs },
-    )
+    return this.#notes.saidIn({ fromUs, untilUs }, { fromUs: run.startupMs! * 1000, untilUs: disturbedUs })
   }
 
   /** Most events are messages between nodes. They have many shapes, so each fold that reads their fields is slow. */
-  #onMessage(event: EventOf<'sent' | 'delivered'>, kind: 'sent' | 'delivered'): void {
-    if (kind === 'sent') this.#messages ??= 0
+  #onSent(event: EventOf<'sent'>): void {
+    this.#messages ??= 0
     if (this.#isWorkOver) return
-    const isRequest = kind === 'sent' && isClient(event.from)
-    if (isRequest) this.#attempts++
-    if (!isRequest && !isClient(event.to)) {
-      if (kind === 'sent') this.#messages!++
-    } else if (this.#isCharted) this.#disruptions.observe(event, false)
+    if (isClient(event.from)) this.#attempts++
+    else if (!isClient(event.to)) this.#messages++
   }
 
   #onCompleted(event: EventOf<'completed'>): void {
     const { client, outcome, timeUs } = event
-    const request = this.#requests.completed(event, this.#isWorkOver)
-    if (request === null) return
-    const latencyUs = timeUs - request.fromUs
-    const served = isAnswer(event)
+    const latencyUs = this.#requests.completed(event, this.#isWorkOver)
+    if (latencyUs === null) return
     this.#operations[outcome]++
-    if (outcome === 'ok') {
-      if (this.#isWorkOver) this.#atEnd ??= { latencyAtEndMs: latencyMsOf(this.#latency) }
-      this.#latency.add(latencyUs)
-      this.#sites.acknowledged(client, latencyUs)
-    }
-    if (served) this.#servedCount++
+    if (isAnswer(event)) this.#servedCount++
     if (this.#isWorkOver) return
     this.#lastCompletedUs = timeUs
-    this.#served?.completed(request, event)
-    this.#service.completed(client, request, request.isRead, served)
-    if (!served) this.#endIdleWaits(timeUs)
     if (outcome !== 'ok') return
     this.#okInTime++
+    this.#latency.add(latencyUs)
+    this.#sites.acknowledged(client, latencyUs)
     if (this.#isCharted) this.#windows.acknowledged(latencyUs)
-  }
-
-  #onClaim(node: NodeId, leads: boolean, timeUs: number): void {
-    if (leads) this.#claimants.add(node)
-    else this.#claimants.delete(node)
-    this.#endIdleWaits(timeUs)
-  }
-
-  #endIdleWaits(timeUs: number): void {
-    if (this.#idleHomes === null || this.#isWorkOver) return
-    for (const [client, home] of this.#idleHomes)
-      if (isIdleAt(home, [...this.#claimants])) this.#service.idled(client, timeUs)
   }
 
   #onNoted(event: EventOf<'noted'>): void {
@@ -508,7 +476,6 @@ class RunMeter implements Meter {
     if (evidence?.kind === 'silent') this.#silentNodes.add(node)
     if (!isRoleNote(note)) return
     if (this.#isWorkOver) this.#leaderChangesAtEnd ??= this.#leaderChanges()
-    this.#onClaim(node, note.leads, timeUs)
     if (note.role === this.#shardLeaders?.role) this.#shardTenures.add(`${node} ${note.epoch}`)
     const isIncumbent = node === this.#currentLeader
     if (note.leads || isIncumbent) this.#currentLeader = note.leads ? node : null

@@ -2,13 +2,12 @@
  * The table of metrics. The command line, its JSON, campaigns, Compare, reports, Timeline and labs all read it.
  * A metric's name has the message key `metric.name.<id>`, and its definition `metric.about.<id>`.
  */
-import { shownOutages } from './curves/curve-outages.ts'
-import { answersAtEnd, outcomesOf, refusedShareOf } from './availability/request-counts.ts'
+import { outcomesOf, refusedShareOf, singledOutKind, successesAtEnd } from './availability/request-counts.ts'
 import type { TraceEvent } from '../trace/event.ts'
 import type { MissOutcome } from './availability/answer.ts'
 import type { Consistency } from './consistency/consistency.ts'
 import type { Latency, Measures } from './measures.ts'
-import { isBackground, jointRecoveryMs } from './recovery.ts'
+import { recoveryMsMax } from './recovery.ts'
 
 /** The unit of a metric. A `share` is a fraction from 0 to 1. A `ratio` is a mean per operation. */
 export type Unit = 'share' | 'count' | 'keys' | 'ratio' | 'ms' | 'perSecond'
@@ -67,9 +66,8 @@ const hasLostAmount = ({ consistency }: Measures): boolean => Boolean(consistenc
 const hasLatency = ({ latencyMs }: Measures): boolean => latencyMs !== null
 const hasRequests = ({ operations: { ok, fail, info } }: Measures): boolean => ok + fail + info > 0
 /** A client that waits for a write counts as served for reads, so the two figures mislead unless one kind was served. */
-const isOneKindServed = ({ impact }: Measures): boolean =>
-  impact?.kind === 'reads' || impact?.kind === 'writes'
-/** For figures that would give one interruption another length or count than the answer does. JSON and campaigns have them. */
+const isOneKindServed = ({ requests }: Measures): boolean => singledOutKind(requests) !== null
+/** For figures that a run's answer makes needless. JSON and campaigns have them. */
 const unlisted = { isRelevant: (): boolean => false }
 const hasDivergence = ({ consistency }: Measures): boolean => Boolean(consistency.divergentKeysMax)
 const hasInDoubt = ({ consistency }: Measures): boolean => Boolean(consistency.inDoubtMax)
@@ -81,6 +79,12 @@ const table = {
     jsonKey: 'availability',
     campaignKey: 'availability',
     labKey: 'availabilityPercent',
+  },
+  lost: {
+    ...serviceMetric('ms', ({ lostMs }) => lostMs),
+    isRelevant: ({ lostMs }) => Boolean(lostMs),
+    jsonKey: 'lostMs',
+    campaignKey: 'lostMs',
   },
   readAvailability: {
     ...serviceMetric('share', ({ readAvailability }) => readAvailability),
@@ -99,13 +103,13 @@ const table = {
   refused: { ...requestMetric('refused'), isRelevant: ({ requests }) => outcomesOf(requests).refused > 0 },
   waiting: { ...requestMetric('waiting'), isRelevant: ({ requests }) => outcomesOf(requests).waiting > 0 },
   outages: {
-    ...serviceMetric('count', ({ downtimes }) => downtimes.length),
+    ...serviceMetric('count', ({ outages }) => outages.length),
     ...unlisted,
     campaignKey: 'outages',
   },
   longestOutage: {
     ...serviceMetric('ms', ({ longestOutageMs }) => longestOutageMs),
-    isRelevant: (measures) => shownOutages(measures).length > 0,
+    isRelevant: ({ outages }) => outages.length > 0,
     jsonKey: 'longestOutageMs',
     campaignKey: 'longestOutageMs',
     labKey: 'longestOutageMs',
@@ -204,7 +208,6 @@ const table = {
   },
   successRate: {
     ...loadMetric('share', ({ served }) => served ?? { reason: 'no-outcome' }),
-    readAtEnd: ({ requests }) => answersAtEnd(requests)?.share,
     jsonKey: 'successRate',
     campaignKey: 'successRate',
     campaignTopic: 'availability',
@@ -212,7 +215,7 @@ const table = {
   },
   ok: {
     ...outcomeMetric('ok'),
-    readAtEnd: ({ requests }) => answersAtEnd(requests)?.ok,
+    readAtEnd: ({ requests }) => successesAtEnd(requests),
     labKey: 'acknowledgedOperations',
   },
   fail: { ...outcomeMetric('fail'), labKey: 'refusedOperations' },
@@ -257,7 +260,6 @@ const table = {
     isRelevant: ({ isDataSafe }) => isDataSafe !== undefined,
     campaignKey: 'dataSafe',
   },
-  answerGap: comparedMetric('answerGapMsMax', 'availability', 'ms'),
   messagesPerAnswer: comparedMetric('messagesPerAnswer', 'cost', 'ratio'),
   keysMoved: comparedMetric('keysMovedShare', 'cost', 'share'),
   falseSuspicions: comparedMetric('falseSuspicions', 'cost', 'count'),
@@ -293,24 +295,6 @@ export function finiteValue(id: MetricName, measures: Measures): number | null {
 }
 
 /**
- * The longest recovery from the faults and interventions that caused a disruption. Null if there are none; Infinity if service did not
- * resume.
- */
-export function recoveryMsMax(measures: Measures): number | null {
-  const { downtimes, impact, disruptions, faults } = measures
-  // Under a background condition, brief outages come and go, and the workload may end in one.
-  const isDown = faults.some((fault) => isBackground(fault, measures))
-    ? impact?.kind === 'outage' && impact.isOpen
-    : downtimes.at(-1)?.isOpen === true
-  if (isDown) return Infinity
-  const times = [jointRecoveryMs(measures)].filter((ms) => ms !== null)
-  for (const { evidence, isOpen, untilUs } of disruptions)
-    if (evidence.intervention !== undefined)
-      times.push(isOpen ? Infinity : (untilUs - evidence.intervention.atUs) / 1000)
-  return times.length === 0 ? null : Math.max(...times)
-}
-
-/**
  * The row of a metric that has its own fold over the trace. `key` is its name in run files, JSON, campaigns and labs.
  */
 export function traceMetric<const Key extends string>(
@@ -334,7 +318,6 @@ export function traceMetric<const Key extends string>(
 /** A metric that only comparisons and campaigns list. */
 function comparedMetric<
   const Key extends
-    | 'answerGapMsMax'
     | 'messagesPerAnswer'
     | 'keysMovedShare'
     | 'falseSuspicions'

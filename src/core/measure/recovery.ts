@@ -1,19 +1,17 @@
 /** The time that service took to return after each fault. */
-import type { Disruption } from '../model/results/disruption.ts'
-import { shortestOutageUs } from './availability/outages.ts'
+import { outcomesOf } from './availability/request-counts.ts'
+import { joined, lengthUs, longestOf } from './availability/spans.ts'
 import type { FaultReport, Measures, Recovery } from './measures.ts'
 
-/** If service was normal for longer than this after an injection, the clock starts with the disruption. */
-export const onsetUsMax = 1_000_000
+/** If service was normal for longer than this, the clock starts anew with the next disruption. */
+export const pauseUsMax = 1_000_000
 
-type Run = Pick<Measures, 'faults' | 'disruptions' | 'startupMs' | 'series'>
-/** `clockUs` is the time from which it counts, unless it continues an earlier period. */
-type Period = Disruption & { readonly clockUs: number }
+type Run = Pick<Measures, 'faults' | 'disruptions' | 'startupMs' | 'series' | 'outages' | 'requests'>
 
 /** Whether the fault was there from before the measurement began until it ended. */
 export function isBackground(
   { fromUs, untilUs }: FaultReport,
-  { startupMs, series }: Omit<Run, 'faults' | 'disruptions'>,
+  { startupMs, series }: Pick<Run, 'startupMs' | 'series'>,
 ): boolean {
   const lastWindowUs = (series.throughput.length - 1) * series.windowUs
   return fromUs <= (startupMs ?? 0) * 1000 && (untilUs ?? Infinity) >= lastWindowUs
@@ -21,61 +19,51 @@ export function isBackground(
 
 /** One for each fault. A background condition and a fault without effect have no recovery time. */
 export function recoveriesOf(run: Run): Recovery[] {
-  const blamed = new Map<string, Period[]>()
-  for (const period of periodsOf(run))
-    for (const fault of period.faults) {
-      if (!blamed.has(fault)) blamed.set(fault, [])
-      blamed.get(fault)!.push(period)
-    }
-  return run.faults.map(({ fault, kind, fromUs: injectedUs }) => {
-    const own = (blamed.get(fault) ?? []).map((item) => ({
-      ...item,
-      clockUs: Math.max(injectedUs, item.clockUs),
-    }))
-    const ms = longestMs(own)
-    return { fault, kind, injectedUs, interrupted: ms !== null, recoveryMs: ms === Infinity ? null : ms }
-  })
-}
-
-/**
- * The longest recovery from the faults together, whichever of them is blamed for which part of it. Null if none caused a
- * disruption; Infinity if one never ended.
- */
-export function jointRecoveryMs(run: Run): number | null {
-  return longestMs(periodsOf(run))
-}
-
-/** The disruptions that a fault other than a background condition caused, each from the start of its clock. */
-function periodsOf(run: Run): Period[] {
   const events = run.faults.filter((report) => report.inert !== true && !isBackground(report, run))
   const injectionsUs = new Map(events.map(({ fault, fromUs }) => [fault, fromUs]))
-  return run.disruptions.flatMap((disruption) => {
-    const { fromUs, faults: blamed } = disruption
-    const faults = blamed.filter((fault) => injectionsUs.has(fault))
-    // The last of a disruption's faults before it is the one that set it off.
-    const triggerUs = faults.reduce((latestUs, fault) => {
-      const injectedUs = injectionsUs.get(fault)!
-      return injectedUs <= fromUs ? Math.max(latestUs, injectedUs) : latestUs
-    }, -Infinity)
-    const clockUs = fromUs - triggerUs <= onsetUsMax ? triggerUs : fromUs
-    return faults.length === 0 ? [] : { ...disruption, clockUs, faults }
+  // After a heal, a client that has not asked again is no evidence that service is still missing.
+  const isFelt = run.outages.at(-1)?.isOpen === true || outcomesOf(run.requests).waiting > 0
+  return run.faults.map(({ fault, kind, fromUs: injectedUs, untilUs: healedUs }) => {
+    const own = injectionsUs.has(fault) ? run.disruptions.filter(({ faults }) => faults.includes(fault)) : []
+    const spans = joined(own, pauseUsMax).map((span, i) => {
+      // The last of a disruption's faults before it is the one that set it off.
+      const timesUs = own[0]!.faults
+        .flatMap((id) => injectionsUs.get(id) ?? [])
+        .filter((us) => us <= span.fromUs)
+      const triggerUs = Math.max(...timesUs)
+      const fromUs = i === 0 && span.fromUs - triggerUs <= pauseUsMax ? triggerUs : span.fromUs
+      return { ...span, fromUs: Math.min(span.untilUs, Math.max(injectedUs, fromUs)) }
+    })
+    const longest = longestOf(spans)
+    const recoveryMs =
+      longest === undefined ||
+      (own.at(-1)!.isOpen && (isFelt || (healedUs ?? Infinity) >= own.at(-1)!.untilUs))
+        ? null
+        : lengthUs(longest) / 1000
+    return { fault, kind, injectedUs, interrupted: longest !== undefined, recoveryMs }
   })
 }
 
-/** Periods, which are in order of start, are one if they follow each other closely and no request was on time between them. */
-function longestMs(periods: readonly Period[]): number | null {
-  if (periods.length === 0) return null
-  if (periods.some(({ isOpen }) => isOpen)) return Infinity
-  let [startUs, endUs, longestUs] = [0, -Infinity, 0]
-  /** A clock stops when service recovers, so a later period with that clock counts from its own start. */
-  const clocksUs = new Set<number>()
-  for (const { fromUs, untilUs, clockUs, lastOnTimeUs = -Infinity } of periods) {
-    const followsService = lastOnTimeUs >= endUs
-    const ownUs = clocksUs.has(clockUs) && (followsService || clockUs < startUs) ? fromUs : clockUs
-    clocksUs.add(clockUs)
-    startUs = followsService || ownUs > endUs + shortestOutageUs ? ownUs : Math.min(startUs, ownUs)
-    endUs = Math.max(endUs, untilUs)
-    longestUs = Math.max(longestUs, endUs - startUs)
-  }
-  return longestUs / 1000
+/** Whether the run ended in an outage, which needs no fault, or in the disruption by a fault or an intervention. */
+export function neverRecovered(measures: Measures): boolean {
+  const { outages, recoveries, disruptions, faults } = measures
+  // Under a background condition, brief outages come and go, and the workload may end in one.
+  const last = faults.some((fault) => isBackground(fault, measures)) ? longestOf(outages) : outages.at(-1)
+  return (
+    last?.isOpen === true ||
+    recoveries.some(({ interrupted, recoveryMs }) => interrupted && recoveryMs === null) ||
+    disruptions.some(({ isOpen, evidence }) => isOpen && evidence.intervention !== undefined)
+  )
+}
+
+/** The longest recovery from a fault or an intervention. Null if none caused a disruption; Infinity if the run never recovered. */
+export function recoveryMsMax(measures: Measures): number | null {
+  if (neverRecovered(measures)) return Infinity
+  const timesMs = [
+    ...measures.recoveries.flatMap(({ recoveryMs }) => recoveryMs ?? []),
+    ...measures.disruptions.flatMap(({ evidence: { intervention }, untilUs }) =>
+      intervention === undefined ? [] : (untilUs - intervention.atUs) / 1000,
+    ),
+  ]
+  return timesMs.length === 0 ? null : Math.max(...timesMs)
 }

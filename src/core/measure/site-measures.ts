@@ -1,8 +1,8 @@
 /** The service that the clients of each site got. */
+import type { ServiceAccount } from './account/account.ts'
+import { availabilityOf } from './account/curve.ts'
 import type { ClientId } from '../model/identity.ts'
 import type { Site } from '../model/settings/sites.ts'
-import { availabilityOf } from './availability/availability.ts'
-import type { NotMeasurable, Service } from './availability/service-log.ts'
 import { Histogram, latencyMsOf } from './histogram.ts'
 import type { Measures } from './measures.ts'
 
@@ -26,22 +26,14 @@ export class SiteMeter {
     this.#latencies.get(client)?.add(latencyUs)
   }
 
-  snapshot(service: Service | NotMeasurable): SiteMeasures[] {
+  snapshot(account: ServiceAccount | null): SiteMeasures[] {
     return this.#sites.map((site) => {
       const histogram = this.#latencies.get(site.clients[0] ?? '')
       return {
         ...site,
-        availability: typeof service === 'string' ? null : availabilityAt(site, service),
+        availability: account && availabilityOf(account, site.clients),
         latencyMs: histogram === undefined ? null : latencyMsOf(histogram),
       }
     })
   }
-}
-
-function availabilityAt({ clients }: Site, { waits, unserved, period }: Service): number | null {
-  const measured = [...waits.keys()]
-  return availabilityOf(
-    unserved.filter((_, i) => clients.includes(measured[i]!)),
-    period,
-  )
 }

@@ -7,7 +7,7 @@
  */
 import { jsonDifference } from '../base/json-difference.ts'
 import { findFaultKind } from '../fault/kinds/index.ts'
-import { shortestOutageUs } from '../measure/availability/outages.ts'
+import { shortestOutageUs } from '../measure/account/outages.ts'
 import type { FaultAction } from '../model/fault.ts'
 import type { Intervention } from '../model/intervention.ts'
 import { movesOf, type FaultMove, type InterventionMove, type Move } from '../moves/move-list.ts'

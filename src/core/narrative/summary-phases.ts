@@ -39,7 +39,7 @@ export function phasesOf(
   faultPeriods: readonly FaultPeriod[],
   history: () => readonly HistoryOperation[],
 ): readonly Phase[] {
-  const { series, downtimes, startupMs } = measures
+  const { series, outages, startupMs } = measures
   const endUs = workloadEndUs(measures)
   const events = faultPeriods.filter(({ isBackground, faults }) => !isBackground && faults[0].inert !== true)
   const periods = stretchesOf(events, endUs)
@@ -63,9 +63,7 @@ export function phasesOf(
       const next = periods[i + 1]
       const faults = period.periods.flatMap((item) => item.faults.map(({ fault }) => fault))
       const [outage] =
-        downtimes.length === 1 && periods.length === 1
-          ? overlapping(downtimes, { fromUs: atUs, untilUs })
-          : []
+        outages.length === 1 && periods.length === 1 ? overlapping(outages, { fromUs: atUs, untilUs }) : []
       const resumedUs = outage?.untilUs ?? atUs
       const after = textFor(next === undefined ? 'story.phase.after' : 'story.phase.between')
       return [

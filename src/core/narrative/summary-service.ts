@@ -1,13 +1,11 @@
 /** Describes the success rate and availability of a run, for its summary. */
-import { countsIdleTime } from '../measure/curves/steps.ts'
 import type { Measures } from '../measure/measures.ts'
-import { shownMeasures } from '../measure/shown-measures.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { duration, percent } from '../protocol/_parts/key-figure.ts'
 
 /** Describes the availability and median latency of each site with clients, if there are several. */
 export function describeSites(measures: Measures): readonly CatalogueText[] {
-  const { sites = [] } = shownMeasures(measures)
+  const { sites = [] } = measures
   const parts = sites.flatMap(({ name, availability, latencyMs }) => {
     if (availability === null) return []
     if (latencyMs === null) return textFor('story.sites.unserved', { name })
@@ -27,13 +25,12 @@ export function describeSites(measures: Measures): readonly CatalogueText[] {
 
 /** Describes the fraction of operations that succeeded, and the availability. */
 export function describeService(measures: Measures): readonly CatalogueText[] {
-  const { operations, rejections, availability } = shownMeasures(measures)
+  const { operations, rejections, availability } = measures
   const { ok } = operations
   const count = ok + operations.fail + operations.info
   const partialKey = rejections > 0 ? 'rejected' : 'some'
   const variant = count === 0 ? 'none' : ok === 0 ? 'nobody' : ok === count && count > 1 ? 'all' : partialKey
   const first = textFor(`story.answered.${variant}`, { count, ok, rejections })
   if (availability === null || ok === 0 || (availability === 1 && ok === count)) return [first]
-  const idle = countsIdleTime(measures.curves) ? [textFor('story.availability.idle')] : []
-  return [first, textFor('story.availability', { share: percent(availability) }), ...idle]
+  return [first, textFor('story.availability', { share: percent(availability) })]
 }

@@ -1,6 +1,5 @@
 import type { Measures } from '../measure/measures.ts'
 import { finiteValue, metricNames, metrics, type MetricName, type Unit } from '../measure/metrics.ts'
-import { shownMeasures } from '../measure/shown-measures.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { figureOf, isRelevant, quantity, shownValue, type Figure } from './metric-figures.ts'
 
@@ -16,7 +15,7 @@ export function comparedFigures(first: Measures, second: Measures): ComparedFigu
   return metricNames
     .filter((id) => isRelevant(id, first) || isRelevant(id, second))
     .map((id) => {
-      const [a, b] = [finiteValue(id, shownMeasures(first)), finiteValue(id, shownMeasures(second))]
+      const [a, b] = [finiteValue(id, first), finiteValue(id, second)]
       return {
         id,
         figures: [figureOf(id, first), figureOf(id, second)],
@@ -25,14 +24,12 @@ export function comparedFigures(first: Measures, second: Measures): ComparedFigu
     })
 }
 
-/**
- * Returns a note if the shared deadline differs from either run's own, because a longer deadline can hide an outage.
- */
-export function sharedDeadlineNote(
-  ms: number,
-  [first, second]: readonly [number, number],
+/** Each run is measured with its own deadline, so a difference between the two is pointed out. */
+export function deadlinesNote(
+  { deadlineMs: first }: Measures,
+  { deadlineMs: second }: Measures,
 ): CatalogueText | null {
-  return first === ms && second === ms ? null : textFor('metric.sharedDeadline', { ms, first, second })
+  return first === second ? null : textFor('metric.ownDeadlines', { first, second })
 }
 
 function shownDifference(first: number, second: number, unit: Unit): CatalogueText {

@@ -31,6 +31,8 @@ export function* renderJson(document: ReportDocument, language: Language): Gener
     text: formatText(verdict.sentence, language),
     reasons: verdict.witness.reasons.map((reason) => formatText(reason, language)),
   })
+  const { measures } = document
+  const { curves, outages, unservedKeys } = measures
   const text = { language, title, lead, course, moments }
   const report = {
     format: 1,
@@ -41,6 +43,7 @@ export function* renderJson(document: ReportDocument, language: Language): Gener
     text,
     summary,
     ...rest,
+    measures: { ...measures, ...(curves && { curves: { ...curves, outages, unservedKeys } }) },
     verdicts: verdicts.map(withText),
     liveness: withText(livenessOf(document)),
   }

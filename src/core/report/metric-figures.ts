@@ -8,7 +8,6 @@ import {
   type Topic,
   type Unit,
 } from '../measure/metrics.ts'
-import { shownMeasures } from '../measure/shown-measures.ts'
 import type { Language } from '../text/language.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { formatText, formatKey } from '../text/format.ts'
@@ -41,12 +40,12 @@ export function metricFigures(
 }
 
 export function isRelevant(id: MetricName, measures: Measures): boolean {
-  return metrics[id].isRelevant?.(shownMeasures(measures)) ?? true
+  return metrics[id].isRelevant?.(measures) ?? true
 }
 
 export function figureOf(id: MetricName, measures: Measures, progress: Progress = 'ended'): Figure {
   const metric = metrics[id]
-  const reading = metric.read(shownMeasures(measures))
+  const reading = metric.read(measures)
   if (typeof reading === 'object' && reading !== null)
     return { id, isMeasured: false, value: textFor(`metric.reason.${reading.reason}`) }
   const value = withValueAtEnd(valueText(reading, metric, progress), reading, metric, measures)

@@ -3,8 +3,6 @@ import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { formatText, formatKey } from '../text/format.ts'
 import { formatSummaryLine, summarizeRun, type RunNarrative } from '../narrative/run-summary.ts'
 import { questionAndAnswer, questions, resultText, type ResultText } from '../narrative/result/result-text.ts'
-import { countsIdleTime } from '../measure/curves/steps.ts'
-import { shownAvailability } from '../measure/shown-measures.ts'
 import { describeService } from '../narrative/summary-service.ts'
 import { summaryText, type SummaryText } from '../narrative/summary-text.ts'
 import type { ReportDocument } from './document.ts'
@@ -61,8 +59,6 @@ export function reportOverviewOf(document: ReportDocument, language: Language): 
   // A shrunk run has no table of figures.
   const tabled = document.shrunk === undefined ? own.map(({ sentence }) => formatLine(sentence)) : []
   const lines = runSummary.lines.filter((line) => !evidence.includes(line)).map(formatLine)
-  const includesIdleTime =
-    countsIdleTime(document.measures.curves) && shownAvailability(document.measures) !== null
   return {
     title:
       document.givenName ?? (document.situation?.title ?? document.labTitle)?.[language] ?? document.name,
@@ -75,10 +71,7 @@ export function reportOverviewOf(document: ReportDocument, language: Language): 
       language,
     ),
     findings: joinSentences(
-      [
-        ...lines.filter((text) => !service.includes(text) && !tabled.includes(text)),
-        ...(includesIdleTime ? [formatKey('report.idleAvailability', language)] : []),
-      ],
+      lines.filter((text) => !service.includes(text) && !tabled.includes(text)),
       language,
     ),
     keyFigures: joinSentences(

@@ -17,7 +17,7 @@ const binSizes = [1, 2, 5, 10, 20, 50]
  * Throughput in bins that are wide enough for the request rate. Bins also end where a fault or an outage starts or ends, so
  * that averaging does not smear a drop over the time around it. The area under the line is unchanged.
  */
-export function throughputBins({ series, stalls }: Pick<Measures, 'series' | 'stalls'>): ThroughputBin[] {
+export function throughputBins({ series, outages }: Pick<Measures, 'series' | 'outages'>): ThroughputBin[] {
   const { throughput, windowUs, bands } = series
   const perWindow = (meanOf(throughput) * windowUs) / 1_000_000
   const size = binSizes.find((binSize) => binSize * perWindow >= operationsPerBin) ?? binSizes.at(-1)!
@@ -26,7 +26,7 @@ export function throughputBins({ series, stalls }: Pick<Measures, 'series' | 'st
     throughput.findIndex((rate) => rate > 0),
   )
   const boundaries = new Set([0, firstAnswer, throughput.length])
-  for (const { fromUs, untilUs, isOpen } of stalls) {
+  for (const { fromUs, untilUs, isOpen } of outages) {
     const [first, end] = [Math.ceil(fromUs / windowUs), isOpen ? Infinity : Math.floor(untilUs / windowUs)]
     if (end - first >= outageWindowsMin) boundaries.add(first).add(end)
   }

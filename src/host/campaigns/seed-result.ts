@@ -1,9 +1,10 @@
 /** A campaign's unit of work: one simulated run, reduced to its verdicts and metrics. */
+import { neverRecovered } from '../../core/measure/recovery.ts'
 import type { CampaignPlan, CellSeed, SeedResult, SeedViolation } from '../../contract/campaign.ts'
 import { runSeed } from '../../core/campaign/seed-runner.ts'
 import { drawnRowsMax } from '../../core/comparison/comparison.ts'
 import { chartedSeedsMax, runCurves } from '../../core/comparison/mean-curves.ts'
-import { neverRecovered, runFacts } from '../../core/comparison/run-facts.ts'
+import { runFacts } from '../../core/comparison/run-facts.ts'
 import { SuspicionLog } from '../../core/detect/suspicion-log.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { mayViolateLiveness, reportedVerdicts } from '../../core/experiment/budget/liveness.ts'

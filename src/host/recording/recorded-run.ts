@@ -1,5 +1,4 @@
 /** The types of a recorded run, and its summary for the library. */
-import { shownMeasures } from '../../core/measure/shown-measures.ts'
 import type { RunSummary } from '../../contract/run.ts'
 import type { RunParent } from '../../core/branch/branch.ts'
 import type { ManualRecord } from '../../core/branch/undo.ts'
@@ -93,7 +92,7 @@ export interface RecordedRun extends TracedRun {
 export function summaryOf(run: RunRecord, eventCount: number, majorEvents: Iterable<TraceEvent>): RunSummary {
   const { experiment, measures, verdicts } = run
   const { ok, fail, info } = measures.operations
-  const { availability, longestOutageMs } = shownMeasures(measures)
+  const { availability, longestOutageMs } = measures
   const answer = runAnswer(run)
   const decisive = verdicts.find((verdict) => verdict.answer === answer)
   const formatFinding = (language: Language): string =>
@@ -114,6 +113,7 @@ export function summaryOf(run: RunRecord, eventCount: number, majorEvents: Itera
     seed: experiment.seed,
     recordedAt: run.recordedAt,
     durationUs: run.durationUs,
+    workloadUs: Math.min(run.durationUs, Math.round(1_000_000 * experiment.durationSeconds)),
     eventCount,
     operationCount: ok + fail + info,
     availability,

@@ -22,9 +22,10 @@ export function withDeadline(file: RunFile, deadlineMs: number | undefined): Run
 
 /** The damage to data, its blame and the run without faults do not depend on how service is measured. */
 export function withStoredDamage(measured: Measures, stored: Measures): Measures {
+  const { inDoubtMax, inDoubtAtEnd, inDoubtMsMax } = measured.consistency
   return {
     ...measured,
-    consistency: stored.consistency,
+    consistency: { ...stored.consistency, inDoubtMax, inDoubtAtEnd, inDoubtMsMax },
     series: { ...measured.series, lostWrites: stored.series.lostWrites },
     ...(stored.dataBlame && { dataBlame: stored.dataBlame }),
     ...(stored.writeFates && { writeFates: stored.writeFates }),

@@ -1,4 +1,5 @@
 /** Reads the metrics that are stored in a run file. */
+import { earlierMeasures } from './earlier-measures.ts'
 import { isObject, record, wholeNumber } from '../../contract/guard/field.ts'
 import { validateWith } from '../../contract/guard/validate.ts'
 import { measuresGuard, storedBlameGuard } from '../../contract/guard/run-guard.ts'
@@ -10,7 +11,11 @@ import { createMeter } from '../../core/measure/meter.ts'
 import { historyOf } from '../../core/trace/history.ts'
 import type { Database } from '../../platform/database.ts'
 import { withDeletionsUntried } from '../../core/experiment/blame/deletion.ts'
-import { withStoredBlame, type StoredBlame } from '../../core/experiment/blame/stored-blame.ts'
+import {
+  withoutEarlierOutages,
+  withStoredBlame,
+  type StoredBlame,
+} from '../../core/experiment/blame/stored-blame.ts'
 import { runMeterOptions, type RunAssessment } from '../../core/experiment/run-checker.ts'
 import { withoutUnconfirmedLostWrites } from '../../core/experiment/overloaded-measures.ts'
 import { withoutFinalReads, withReadBack } from '../../core/experiment/read-back.ts'
@@ -25,8 +30,8 @@ import { withApplicability } from '../../core/experiment/applicability.ts'
 const cachedMax = 200
 /** The first version of the measures that has the blame of re-runs. */
 const blameVersion = 4
-/** Releases 0.5.0 to 0.9.0 stored these versions, which differ from the current one only in the measures of service. */
-const sameShapeVersions = [5, 9]
+/** Releases 0.5.0 to 0.10.0 stored these versions, which differ from the current one only in the measures of service. */
+const sameShapeVersions = [5, 9, 10]
 const count = wholeNumber(0, Number.MAX_SAFE_INTEGER)
 const countsGuard = record({ ok: count, fail: count, info: count })
 
@@ -50,7 +55,11 @@ export interface StoredAssessment extends RunAssessment {
 export function storedMeasures({ path, version, database, content }: OpenFile): StoredAssessment {
   const meta = metaOf(database)
   const storedVersion = measuresVersionOf(version, meta)
-  if (areMeasuresCurrent(storedVersion)) return { ...asStored(meta, content), isRemeasured: false }
+  if (areMeasuresCurrent(storedVersion))
+    return {
+      ...asStored(validateWith(measuresGuard, JSON.parse(meta('measures')), 'measures'), content),
+      isRemeasured: false,
+    }
   const key = `${meta('contentHash')} ${path}`
   const assessment =
     recomputed.get(key) ?? ofEarlierVersion({ path, version, database, content }, storedVersion)
@@ -59,8 +68,7 @@ export function storedMeasures({ path, version, database, content }: OpenFile): 
   return { ...assessment, isRemeasured: true }
 }
 
-function asStored(meta: Meta, content: RunContent): RunAssessment {
-  const measures = validateWith(measuresGuard, JSON.parse(meta('measures')), 'measures')
+function asStored(measures: Measures, content: RunContent): RunAssessment {
   const { experiment, verdicts } = content.record
   const info = findProtocolInfo(experiment)
   // Releases up to 0.5.0 counted the proposers of Paxos, and the restarts of a fixed coordinator.
@@ -72,12 +80,23 @@ function asStored(meta: Meta, content: RunContent): RunAssessment {
 function ofEarlierVersion({ version, database, content }: OpenFile, storedVersion: number): RunAssessment {
   const meta = metaOf(database)
   if (sameShapeVersions.includes(storedVersion))
-    return withServiceRemeasured(asStored(meta, content), content)
+    return withServiceRemeasured(
+      asStored(
+        earlierMeasures(JSON.parse(meta('measures')), content.record.experiment.durationSeconds),
+        content,
+      ),
+      content,
+    )
   const blame =
     storedVersion < blameVersion
       ? null
       : validateWith(storedBlameGuard, JSON.parse(meta('measures')), 'measures')
-  return remeasured(content, version === 1 ? recordedCounts(database) : {}, blame)
+  const assessment = remeasured(
+    content,
+    version === 1 ? recordedCounts(database) : {},
+    blame && { ...blame, worst: blame.worst ?? blame.impact ?? null },
+  )
+  return blame?.impact ? { ...assessment, measures: withoutEarlierOutages(assessment.measures) } : assessment
 }
 
 /**
@@ -92,11 +111,10 @@ function withServiceRemeasured(
   try {
     const measured = measureRun({ ...experiment, deadlineMs: stored.deadlineMs }, content.store().trace)
     const measures = withStoredDamage(withoutFalseZeros(measured, verdicts), stored)
-    return { verdicts, measures: withStoredBlame(measures, stored, experiment) }
+    return { verdicts, measures: withoutEarlierOutages(withStoredBlame(measures, stored)) }
   } catch (error) {
     if (!(error instanceof UserError)) throw error
-    const { curves, ...others } = stored
-    return { verdicts, measures: curves?.reads === undefined ? others : stored }
+    return { verdicts, measures: stored }
   }
 }
 
@@ -154,9 +172,6 @@ function remeasured(
       verdicts.map((verdict) => withLostWrite(verdict, evidence)),
       experiment,
     ),
-    measures:
-      blame === null
-        ? measures
-        : withDeletionsUntried(withStoredBlame(measures, blame, experiment), experiment),
+    measures: blame === null ? measures : withDeletionsUntried(withStoredBlame(measures, blame), experiment),
   }
 }

@@ -8,7 +8,7 @@ import { findProtocolInfo } from '../../core/protocol/protocol-info-of.ts'
 import type { ReplayDifference } from '../../core/replay/difference.ts'
 import { TraceComparison } from '../../core/replay/trace-comparison.ts'
 import { formatText, formatKey } from '../../core/text/format.ts'
-import { comparedFigures, sharedDeadlineNote } from '../../core/report/compared-figures.ts'
+import { comparedFigures, deadlinesNote } from '../../core/report/compared-figures.ts'
 import { documentLabels } from '../../core/report/document.ts'
 import { figureText } from '../../core/report/metric-figures.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
@@ -21,7 +21,7 @@ import type { ReplayOptions } from '../replay/replayed-run.ts'
 
 /** The figures of `run`, with the mean and maximum latency and a few more. */
 type ComparedMeasures = Omit<ReturnType<typeof figuresOf>, 'latencyMs'> &
-  Pick<Measures, 'latencyMs' | 'uptime' | 'messagesPerOperation' | 'attemptsPerOperation' | 'leaderChanges'>
+  Pick<Measures, 'latencyMs' | 'messagesPerOperation' | 'attemptsPerOperation' | 'leaderChanges'>
 
 export interface ComparedRun extends ComparedMeasures {
   readonly id: string
@@ -29,7 +29,7 @@ export interface ComparedRun extends ComparedMeasures {
   /** The name that the user has given the run. */
   readonly givenName: string | null
   readonly fingerprint: string
-  /** The run's own deadline; `deadlineMs` is the one that both are measured with. */
+  /** The run's own deadline; `deadlineMs` differs if one was given for both. */
   readonly ownDeadlineMs: number
   readonly answers: { readonly [check: string]: string }
 }
@@ -64,8 +64,7 @@ export async function compareRuns(
 }> {
   const difference = await firstDifference(first, second, options)
   const deadlinesMs = [first.record.measures.deadlineMs, second.record.measures.deadlineMs] as const
-  // The longer deadline is the one that both clusters meet when they are healthy.
-  const { deadlineMs = Math.max(...deadlinesMs) } = options
+  const { deadlineMs } = options
   const [a, b] = [withDeadline(first, deadlineMs), withDeadline(second, deadlineMs)]
   return {
     result: {
@@ -74,7 +73,7 @@ export async function compareRuns(
       runs: [comparedRun(a, deadlinesMs[0]), comparedRun(b, deadlinesMs[1])],
     },
     heading: headingOf(difference, first, second, language),
-    note: sharedDeadlineNote(deadlineMs, deadlinesMs),
+    note: deadlinesNote(a.record.measures, b.record.measures),
     untested: [first, second].map(
       ({ record }) => documentLabels(record).find(({ kind }) => kind === 'untested')?.details[0],
     ),
@@ -133,7 +132,7 @@ async function firstDifference(
 
 function comparedRun({ record }: RunFile, ownDeadlineMs: number): ComparedRun {
   const { id, experiment, fingerprint, verdicts, measures } = record
-  const { latencyMs, uptime, messagesPerOperation, attemptsPerOperation, leaderChanges } = measures
+  const { latencyMs, messagesPerOperation, attemptsPerOperation, leaderChanges } = measures
   return {
     id,
     name: experiment.name,
@@ -143,7 +142,6 @@ function comparedRun({ record }: RunFile, ownDeadlineMs: number): ComparedRun {
     ...figuresOf(measures),
     latencyMs,
     ownDeadlineMs,
-    uptime,
     messagesPerOperation,
     attemptsPerOperation,
     leaderChanges,

@@ -2,7 +2,7 @@ import { budgetOf } from '../../core/experiment/all-faults.ts'
 import { livenessOf } from '../../core/experiment/budget/liveness.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import { jsonValues } from '../../core/measure/metric-keys.ts'
-import { recoveryMsMax } from '../../core/measure/metrics.ts'
+import { neverRecovered } from '../../core/measure/recovery.ts'
 import { injectedBugOf } from '../../core/model/intervention.ts'
 import { targetText } from '../../core/fault/target-text.ts'
 import { unreachedFaults } from '../../core/fault/unreached-faults.ts'
@@ -91,10 +91,10 @@ export function figuresOf(measures: Measures) {
     notMeasurable: measures.notMeasurable,
     deadlineMs: measures.deadlineMs,
     successRate,
-    outages: isMeasured ? measures.downtimes : null,
+    outages: isMeasured ? measures.outages : null,
     longestOutageMs,
     recoveryMs,
-    recovered: isMeasured ? recoveryMsMax(measures) !== Infinity : null,
+    recovered: isMeasured ? !neverRecovered(measures) : null,
     recoveries: measures.recoveries,
     disruptions: isMeasured ? measures.disruptions : null,
     consistency: measures.consistency,

@@ -2,19 +2,17 @@
  * After a run with slow or unanswered requests, finds what they were waiting for. It replays the trace through a
  * `WaitProfile`, up to the end of the last late request. The result is stored with the measures.
  */
+import { totalClientUs } from '../../core/measure/account/lost-parts.ts'
 import { segmentsOf, type RunParent } from '../../core/branch/branch.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'
 import { systemModelOf } from '../../core/experiment/system-model-of.ts'
-import { lostParts, totalClientUs } from '../../core/measure/availability/lost-parts.ts'
-import { countBefore, lengthUs, type Span } from '../../core/measure/availability/spans.ts'
+import { countBefore, lengthUs, totalUs } from '../../core/measure/availability/spans.ts'
 import { cached, ClusterHistory } from '../../core/measure/disruption/cluster-history.ts'
 import { clusterStates } from '../../core/measure/disruption/cluster-states.ts'
 import { admittedNodes } from '../../core/measure/intervention-log.ts'
 import type { Measures } from '../../core/measure/measures.ts'
-import type { LargestWait } from '../../core/model/results/wait-chain.ts'
 import { isQuorumKnown } from '../../core/moves/known-quorum.ts'
-import { explainedPeriod } from '../../core/narrative/result/explained-period.ts'
 import { serviceAnswer } from '../../core/narrative/result/service-answer.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
 import { Replayer } from '../../core/replay/replayer.ts'
@@ -50,14 +48,21 @@ export async function profileWaits(
   signal?: AbortSignal,
 ): Promise<ProfiledWaits> {
   const { experiment, measures } = run
-  const parts = lostParts({ series: measures.series, deadlineMs: measures.deadlineMs })
+  const { misses, slow, unanswered } = measures.series.requests
+  const { windowUs } = measures.series
+  // Without a list, a request is taken to wait throughout each window in which it does.
+  const parts =
+    misses ??
+    slow.flatMap((count, i) =>
+      count + unanswered[i]! === 0 ? [] : { fromUs: i * windowUs, untilUs: (i + 1) * windowUs },
+    )
   // The trace would put the stalls of this computer down to slow links.
   if (parts.length === 0 || experiment.recording !== 'full' || serviceAnswer(run).state === 'overloaded')
     return {}
   const replayer = replayerOf(run)
-  const period = explainedPeriod(run)
+  const period = measures.worst
   if (replayer === null && period === null) return {}
-  const options = profileOptions(run, totalClientUs(parts))
+  const options = profileOptions(run, Math.max(totalUs(parts), totalClientUs(measures.losses)))
   const profile = new WaitProfile(options, replayer)
   const workloadUs = Math.round(1_000_000 * experiment.durationSeconds)
   const lastUs = Math.min(
@@ -85,8 +90,11 @@ export async function profileWaits(
   const late = profile.end(untilUs)
   if (late.length === 0) return {}
   const found = period && largestWait(late, period, options.deadlineUs)
-  const largest =
-    found && isCutShort && untilUs < period.untilUs ? partlySeen(found, period, untilUs, measures) : found
+  // The limit on events may have ended the profile early. A share would then be a guess, and before half the period the wait too.
+  const isPartlySeen = found && isCutShort && untilUs < period.untilUs
+  const largest = isPartlySeen
+    ? untilUs > period.fromUs + lengthUs(period) / 2 && { ...found, share: null }
+    : found
   const waits = { ...(largest && { largestWait: largest }) }
   if (replayer === null) return waits
   const { model, knownLate } = options
@@ -125,21 +133,6 @@ function profileOptions({ experiment, measures }: ProfiledRun, lateUs: number): 
         isQuorumKnown({ experiment, info }, [{ fromUs: atUs, untilUs: atUs + 1 }]),
       ),
   }
-}
-
-/**
- * The limit on events has ended the profile early. Its largest wait is still named if at least half of the costliest part of
- * the period was seen, but without a share, which would be a guess.
- */
-function partlySeen(
-  wait: LargestWait,
-  period: Span,
-  seenUs: number,
-  { impact }: Measures,
-): LargestWait | null {
-  const hasImpact = impact !== null && period.fromUs <= impact.fromUs && impact.untilUs <= period.untilUs
-  const costliest = hasImpact ? impact : period
-  return seenUs > costliest.fromUs + lengthUs(costliest) / 2 ? { ...wait, share: null } : null
 }
 
 /** The trace of a repeatable run, which is simulated only as far as it is read. */

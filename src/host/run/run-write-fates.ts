@@ -1,7 +1,6 @@
 /** After a run, finds what became of the user's writes that had no answer, or were lost. The result is stored with the measures. */
 import { segmentsOf } from '../../core/branch/branch.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'
-import { outcomesOf } from '../../core/measure/availability/request-counts.ts'
 import { isReadOnly } from '../../core/model/operation.ts'
 import type { WriteFate } from '../../core/model/results/write-fate.ts'
 import { Replayer } from '../../core/replay/replayer.ts'
@@ -21,10 +20,11 @@ export function writeFatesOf(
   const writes = (experiment.deeds ?? []).flatMap((action) =>
     action.kind === 'ask' && !isReadOnly(action.operation) ? action : [],
   )
-  const { unanswered, waiting } = outcomesOf(measures.requests)
   const hasLostWrites = Boolean(measures.consistency.lostWrites)
-  const mayLackAnswer =
-    unanswered + waiting + measures.operations.info > 0 || measures.requests.inFlight !== undefined
+  const { onTime, slow } = measures.requests
+  const { ok, fail, info } = measures.operations
+  // The operations also count the requests that were in flight at the end.
+  const mayLackAnswer = ok + fail + info > onTime + slow
   if (
     writes.length === 0 ||
     !(mayLackAnswer || hasLostWrites) ||

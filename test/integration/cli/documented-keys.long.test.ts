@@ -58,7 +58,7 @@ const absent = [
     'internal',
   ],
   // Only with an uploader or a renamed student, and in a run that fills the heap or elects a leader after its end.
-  ...['uploaded by', 'uploader', 'drawnFor', 'endedEarlyAtSeconds', 'leaderChangesAtEnd'],
+  ...['uploaded by', 'uploader', 'drawnFor', 'endedEarlyAtSeconds'],
   // Only with a real system, which test/runtime/cli/system.long.test.ts starts.
   ...['untested', 'saved', 'experimentFile', 'rounds'],
 ]

@@ -57,13 +57,21 @@ interface WaitSource {
 /** A larger set of the first two releases, in the same layout. It is not part of a clone. */
 const fullSet = process.env.FAULTLINE_RELEASED
 
-const redefinedIn090 = ['availability', 'recoveryMs', 'outages', 'longestOutageMs']
-/** The measures of campaigns whose definition has changed since each release. */
-const redefinedSince: Record<string, readonly string[]> = Object.fromEntries(
-  [secondRelease, '28ac5f2d', '001e295a', '79d9bcb0', '14b05486', '9a6ca551', '713ecdee', 'b299d919'].map(
-    (release) => [release, redefinedIn090],
-  ),
-)
+/** The measures of campaigns whose definition has changed since every earlier release. */
+const earlierDefinition = [
+  'availability',
+  'outages',
+  'longestOutageMs',
+  'recoveryMs',
+  'lostWrites',
+  'inDoubtMax',
+  'inDoubtMsMax',
+  'inDoubtAtEnd',
+  'latencyP50Ms',
+  'latencyP99Ms',
+  'successRate',
+  'onTimeShare',
+]
 
 describe.each(releasesInFull)('the fixtures of release %s', (release) =>
   releasedDataTests(releasedFixtures, release),
@@ -85,7 +93,6 @@ test('a clock fault in a run of format 1 still breaks the lease when it is run a
 
 function releasedDataTests(set: string, release: string): void {
   const released = join(set, release)
-  const earlierDefinition = redefinedSince[release] ?? []
   const expected = expectedIn(released)
   const at = unpackedForSuite(released)
 
@@ -209,7 +216,7 @@ function releasedDataTests(set: string, release: string): void {
       expectTables(started!.folder, sandboxFolder)
     })
 
-  test('the data folder is served whole', () => checkServed(at('data'), expected.data, earlierDefinition))
+  test('the data folder is served whole', () => checkServed(at('data'), expected.data))
 
   test.each(Object.entries(expected.experiments))('%s runs and is %s', async (name, answer) => {
     const { code, out, err } = await faultline('run', at('experiments', name), '--driver', 'simulated')
@@ -330,7 +337,7 @@ function releasedDataTests(set: string, release: string): void {
     })
     const { code, out } = await faultline(...command)
     expect(code).toBe(0)
-    expect(out.includes('availability, % *')).toBe(earlierDefinition.includes('availability'))
+    expect(out).toContain('availability, % *')
   })
 
   test('the link runs', async () => {
@@ -352,11 +359,7 @@ function expectTables(folder: string, { files }: NodeFiles, printed = ''): void 
   }
 }
 
-async function checkServed(
-  dataFolder: string,
-  data: Expected['data'],
-  earlierDefinition: readonly string[],
-): Promise<void> {
+async function checkServed(dataFolder: string, data: Expected['data']): Promise<void> {
   const { settings, runs, campaign, draft, code, teacherPoints, comparisons } = data
   const { ask } = await startServer(dataFolder)
   expect(await ask('settings.get')).toMatchObject(settings)

@@ -7,16 +7,16 @@ import { mounted, installApp } from '../mounted.ts'
 import { summary } from '../samples.ts'
 
 const runs: readonly RunSummary[] = [
-  summary({ id: 'a', name: 'Old and long', durationUs: 20e6, recordedAt: '2026-01-01T00:00:00.000Z' }),
+  summary({ id: 'a', name: 'Old and long', workloadUs: 20e6, recordedAt: '2026-01-01T00:00:00.000Z' }),
   summary({
     id: 'b',
     name: 'New',
     dataText: { en: 'Yes', 'zh-CN': '安全' },
     headline: { en: 'n1 died.', 'zh-CN': 'n1 宕机。' },
-    durationUs: 9e6,
+    workloadUs: 9e6,
     recordedAt: '2026-03-01T00:00:00.000Z',
   }),
-  summary({ id: 'c', name: 'Paxos 10', durationUs: 10e6, recordedAt: '2026-02-01T00:00:00.000Z' }),
+  summary({ id: 'c', name: 'Paxos 10', workloadUs: 10e6, recordedAt: '2026-02-01T00:00:00.000Z' }),
   summary({ id: 'd', name: 'Paxos 9', availability: null, recordedAt: '2025-02-01T00:00:00.000Z' }),
 ]
 

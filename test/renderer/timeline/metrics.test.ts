@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import type { SessionState } from '../../../src/contract/session.ts'
 import { measure, type Measures } from '../../../src/core/measure/measures.ts'
 import { summarizeRun } from '../../../src/core/narrative/run-summary.ts'
-import { useSharedDeadline } from '../../../src/renderer/panels/experiment-tab/pair/use-shared-deadline.ts'
+import { useComparedDetails } from '../../../src/renderer/panels/experiment-tab/pair/use-compared-details.ts'
 import { useDraft } from '../../../src/renderer/stores/experiment/draft.ts'
 import SettingsBar from '../../../src/renderer/panels/experiment-tab/settings/SettingsBar.vue'
 import { useRuns } from '../../../src/renderer/stores/library/runs.ts'
@@ -114,13 +114,13 @@ describe('The deadline', () => {
     expect(useDraft().experiment).not.toHaveProperty('deadlineMs')
   })
 
-  test('of two compared runs is the longer one', async () => {
+  test('of two compared runs is each one’s own', async () => {
     showRun('done')
     const runs = [200, 800].map((deadlineMs) => runDetail({ measures: { ...measures, deadlineMs } }))
-    const shared = inSetup(() => useSharedDeadline(() => runs))
+    const shared = inSetup(() => useComparedDetails(() => runs))
     await flushPromises()
     expect(shared.details.value.map((run) => [run.measures.deadlineMs, run.measures.availability])).toEqual([
-      [800, 1],
+      [200, 0.9],
       [800, 0.9],
     ])
   })

@@ -156,7 +156,7 @@ test("The clients' lane says who waits past the deadline, and counts only the en
     span,
     ranUs: 2_000_000,
     requests,
-    downtimes: [],
+    outages: [],
     deadlineUs: 200_000,
     anomalyUs: null,
   })

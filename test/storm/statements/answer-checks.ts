@@ -2,7 +2,7 @@
 import type { Measures } from '../../../src/core/measure/measures.ts'
 import type { ResultText } from '../../../src/core/narrative/result/result-text.ts'
 import { checkCounts, countsOf } from './figure-checks.ts'
-import { coveredUs, isAnswered, isMissed, lengthUs, overlaps } from './observed-run.ts'
+import { gapsIn, isAnswered, isMissed, isSuccess, lengthUs, overlaps } from './observed-run.ts'
 import type { Expect, ObservedRun, Period, Request } from './observed-run.ts'
 import { isByHand } from './move-checks.ts'
 import { isRounded } from './row-checks.ts'
@@ -11,7 +11,7 @@ import { isRounded } from './row-checks.ts'
 export type Sentence = readonly [RegExp, (...parts: string[]) => boolean]
 
 const time = '([\\d.]+) (m?s)'
-const unserved = '(?:had no answer|was not served|were not served)'
+const unserved = '(?:was|were) not served'
 
 /** Every part of the text must be a known sentence, so that new wording cannot go unchecked. */
 export function checkText(
@@ -40,7 +40,7 @@ export function checkServiceAnswer(
   const counts = countsOf(run.requestsAtEnd)
   const missed = run.requestsAtEnd.filter(isMissed)
   const startupUs = Math.round((measures.startupMs ?? 0) * 1000)
-  const outages = measures.curves!.outages!
+  const outages = measures.outages
   const ended = outages.filter(({ isOpen }) => !isOpen)
   const withOutcome = (outcome: string): Request[] =>
     run.requests.filter((item) => run.outcomeOf(item) === outcome)
@@ -63,7 +63,7 @@ export function checkServiceAnswer(
   const expectOfState = (holds: boolean): void => expect(holds, `service: ${state}`, answer)
   if (state === 'served') expectOfState(missed.every(({ fromUs }) => fromUs < startupUs))
   else if (state !== 'unknown')
-    expectOfState(state !== 'overloaded' && missed.some((item) => overlaps(item, period!)))
+    expectOfState(state !== 'overloaded' && [...missed, ...outages].some((item) => overlaps(item, period!)))
   if (state === 'outage' || state === 'paused')
     expectOfState(run.successesIn(outage ?? period!).every(isMissed))
   if (state === 'paused') expectOfState(failedCount === 0)
@@ -76,27 +76,26 @@ export function checkServiceAnswer(
   const isDeadline = (number: string, unit: string): boolean =>
     Number(number) * (unit === 's' ? 1e6 : 1e3) === run.deadlineUs
   const isPeriod = (number: string, unit: string): boolean => isRounded(number, unit, lengthUs(period!))
-  const longestWaitUs = (id: string, during?: Period): number => {
-    const own = run.requests.filter(({ client }) => client === id)
-    const waits = own.flatMap((request, i) => {
-      const untilUs = Math.min(run.endUs, own.slice(i).find(isAnswered)?.untilUs ?? Infinity)
-      return isMissed(request) && (!during || request.untilUs > startupUs)
-        ? { fromUs: Math.max(request.fromUs, during ? startupUs : 0), untilUs }
-        : []
-    })
-    return Math.max(0, ...waits.filter((wait) => !during || coveredUs(wait, [during]) > 0).map(lengthUs))
+  // Each named client went without a success on time for at least half of the stated time, and one for all of it.
+  const longestWaitUs = (id: string): number => {
+    const served = run.requests.filter(
+      (item) => item.client === id && isSuccess(item) && !isMissed(item) && item.untilUs <= run.endUs,
+    )
+    const waits = gapsIn({ fromUs: 0, untilUs: run.endUs }, served).filter((wait) => overlaps(wait, period!))
+    return Math.max(0, ...waits.map(lengthUs))
   }
-  const wentUnanswered = (named: readonly string[]): boolean =>
-    named.some((id) => !run.answersIn(period!).some(({ client }) => client === id)) &&
-    named.every((id) => 2 * longestWaitUs(id) >= lengthUs(period!) - 1)
-  const isStranded = (names: string, number: string, unit: string): boolean =>
-    (names === `${clients.length} clients` || names.match(/c\d+/g)?.join() === clients.join()) &&
-    isPeriod(number, unit) &&
-    wentUnanswered(clients)
+  const isStranded = (names: string, number: string, unit: string): boolean => {
+    const { us } = measures.worst!.stranded!
+    const isNamed = names === `${clients.length} clients` || names.match(/c\d+/g)?.join() === clients.join()
+    const waitsUs = clients.map(longestWaitUs)
+    return (
+      isNamed && isRounded(number, unit, us) && Math.max(...waitsUs) >= us && 2 * Math.min(...waitsUs) >= us
+    )
+  }
   const periodText = ({ fromUs, untilUs }: Period): string =>
     `from ${(fromUs / 1e6).toFixed(2)} to ${(untilUs / 1e6).toFixed(2)} s`
   const areUnserved = (names: string, when: string): boolean =>
-    measures.curves!.unservedKeys!.some(
+    measures.unservedKeys!.some(
       (span) =>
         when === periodText(span) &&
         [`${span.keys.length} keys`, span.keys.join(' ')].includes(names.replaceAll(/,| and/g, '')) &&
@@ -142,15 +141,14 @@ export function checkServiceAnswer(
         new RegExp(`Not for ${time}(?: \\(longest of (\\d+) periods\\))?`),
         (number, unit, count = '1') =>
           isRounded(number, unit, lengthUs(outage!)) &&
-          Number(count) === outages.length &&
-          lengthUs(outage!) === Math.max(...outages.map(lengthUs)),
+          Number(count) === (lengthUs(outage!) === Math.max(...outages.map(lengthUs)) ? outages.length : 1),
       ],
       [
-        /(?:(?:Earlier, no|No) request succeeded|The nodes could not serve) (from [\d.]+ to [\d.]+ s(?:(?:,| and) from [\d.]+ to [\d.]+ s)*)/,
+        /(?:Earlier, no|No) request succeeded (from [\d.]+ to [\d.]+ s(?:(?:,| and) from [\d.]+ to [\d.]+ s)*)/,
         (periods) => periods.replaceAll(/,| and/g, '') === ended.map(periodText).join(' '),
       ],
       [
-        /In (\d+) periods (?:no request succeeded|the nodes could not serve), the longest (from [\d.]+ to [\d.]+ s)/,
+        /In (\d+) periods no request succeeded, the longest (from [\d.]+ to [\d.]+ s)/,
         (count, longest) =>
           Number(count) === ended.length &&
           longest === periodText(ended.toSorted((a, b) => lengthUs(b) - lengthUs(a))[0]!),
@@ -166,18 +164,7 @@ export function checkServiceAnswer(
           outages.at(-1)!.untilUs === run.endUs,
       ],
       [new RegExp(`Partly: (.+?) ${unserved} for (?:up to )?${time}`), isStranded],
-      [
-        new RegExp(`(c\\d.*?|\\d+ clients) ${unserved} for (?:up to )?${time}`),
-        (names, number, unit) => {
-          if (clients.length > 0) return isStranded(names, number, unit)
-          const waitsUs = new Map(run.clients.map((id) => [id, longestWaitUs(id, period!)]))
-          const longer = run.clients.filter((id) => waitsUs.get(id)! >= 2 * lengthUs(period!))
-          return (
-            (names === `${longer.length} clients` || names.match(/c\d+/g)?.join() === longer.join()) &&
-            isRounded(number, unit, Math.max(...waitsUs.values()))
-          )
-        },
-      ],
+      [new RegExp(`(c\\d.*?|\\d+ clients) ${unserved} for (?:up to )?${time}`), isStranded],
       [
         /Partly: (\d+) of (\d+) (reads|writes) not on time/,
         (part, whole, kind) =>
@@ -360,7 +347,9 @@ export function checkWhyAnswer(
   const named = run.faults.filter(({ fault }) => why.faults.includes(fault))
   const isAboutData = data.state === 'lost' || data.state === 'wrong'
   const expectOfState = (holds: boolean): void => expect(holds, `why: ${why.state}`, why)
-  const isDisrupted = ({ run: other }: ReturnType<Rerun>): boolean => other.requestsAtEnd.some(isMissed)
+  const isDisrupted = ({ run: other }: ReturnType<Rerun>): boolean =>
+    other.requestsAtEnd.some(isMissed) ||
+    (service.outage !== undefined && other.faults.length + other.events('intervened').length > 0)
   const reproduces = (faults: readonly string[]): boolean =>
     data.state === 'wrong'
       ? rerun(faults).violationOf(data.checks[0]!) !== undefined
@@ -401,11 +390,13 @@ export function checkWhyAnswer(
     const missed = other.requestsAtEnd.filter(isMissed)
     const outages = other.certainOutages.filter(({ fromUs }) => fromUs >= measures.startupMs! * 1000)
     const canLast = (number: string, unit: string): boolean =>
-      other.silences.some(
+      gapsIn(
+        { fromUs: 0, untilUs: other.endUs },
+        other.requests.filter(isSuccess).map(({ untilUs }) => ({ fromUs: untilUs, untilUs })),
+      ).some(
         (silence) =>
-          (lengthUs(silence) > Number(number) * (unit === 's' ? 1e6 : 1e3) ||
-            isRounded(number, unit, lengthUs(silence))) &&
-          missed.some((item) => overlaps(item, silence)),
+          lengthUs(silence) > Number(number) * (unit === 's' ? 1e6 : 1e3) ||
+          isRounded(number, unit, lengthUs(silence)),
       ) &&
       outages.every(
         (outage) =>

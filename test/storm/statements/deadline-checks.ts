@@ -10,8 +10,8 @@ const deadlinesMs = [300, 2_000]
 /** For the run's own deadline and then the others: the sentences of the mechanism, without their names and numbers. */
 function mechanismsByDeadline({ recording }: Trial) {
   const { experiment, verdicts, moveRows, events, durationUs: endUs } = recording
-  const { saidWithoutFaults, dataBlame, deadlineMs: ownMs, impact } = recording.measures
-  if (impact === null) return []
+  const { saidWithoutFaults, dataBlame, deadlineMs: ownMs, worst } = recording.measures
+  if (worst === null) return []
   const options = runMeterOptions(experiment)
   return [ownMs, ...deadlinesMs].flatMap((deadlineMs) => {
     const measures = { ...measure(events, { ...options, deadlineMs }), saidWithoutFaults, dataBlame }
@@ -23,7 +23,7 @@ function mechanismsByDeadline({ recording }: Trial) {
         .replaceAll(/[\d.]+( m?s)?/g, '')
         .toLowerCase(),
     )
-    return { deadlineMs, rule: why.rule, sentences, impact: measures.impact }
+    return { deadlineMs, rule: why.rule, sentences, worst: measures.worst }
   })
 }
 
@@ -34,9 +34,8 @@ function mechanismsByDeadline({ recording }: Trial) {
 export function checkDeadlines(trial: Trial): FalseStatement[] {
   const [own, ...others] = mechanismsByDeadline(trial)
   return others.flatMap((other) => {
-    const [a, b] = [own!.impact, other.impact]
-    const isSamePeriod =
-      a && b && a.kind === b.kind && 2 * coveredUs(a, [b]) >= Math.max(lengthUs(a), lengthUs(b))
+    const [a, b] = [own!.worst, other.worst]
+    const isSamePeriod = a && b && 2 * coveredUs(a, [b]) >= Math.max(lengthUs(a), lengthUs(b))
     // The deadline decides which preemptions fall into a disruption.
     const isSame = other.rule === own!.rule || [own!.rule, other.rule].includes('preemptions')
     return isSamePeriod && !isSame ? { kind: 'a deadline changes the mechanism', detail: [own, other] } : []

@@ -1,7 +1,6 @@
 /** Recomputes the figures of docs/metrics.md from the exported history. */
 import type { Measures } from '../../../src/core/measure/measures.ts'
-import { checkAvailability } from './availability-checks.ts'
-import { coveredUs, isAnswered, isMissed, lengthUs, overlaps } from './observed-run.ts'
+import { coveredUs, isAnswered, isMissed, isSuccess, lengthUs, overlaps } from './observed-run.ts'
 import type { Expect, ObservedRun, Request } from './observed-run.ts'
 
 export function countsOf(requests: readonly Request[]): Record<Request['state'], number> {
@@ -10,7 +9,7 @@ export function countsOf(requests: readonly Request[]): Record<Request['state'],
 }
 
 export function checkFigures(run: ObservedRun, measures: Measures, expect: Expect): void {
-  const { requests } = run
+  const { requests, requestsAtEnd } = run
   const equal = (kind: string, stated: number, actual: number): void =>
     expect(Math.abs(stated - actual) < 1e-6, kind, { stated, actual })
   for (const outcome of ['ok', 'fail', 'info'] as const)
@@ -26,7 +25,7 @@ export function checkFigures(run: ObservedRun, measures: Measures, expect: Expec
     requests.filter((item) => item.outcome === 'fail' && isAnswered(item)).length,
   )
   if (measures.served !== null)
-    equal('share answered', measures.served, requests.filter(isAnswered).length / requests.length)
+    equal('share answered', measures.served, requestsAtEnd.filter(isAnswered).length / requestsAtEnd.length)
   if (requests.length > 0) {
     const acknowledged = requests.filter(
       ({ outcome, untilUs }) => outcome === 'ok' && untilUs <= run.endUs,
@@ -37,10 +36,11 @@ export function checkFigures(run: ObservedRun, measures: Measures, expect: Expec
       (acknowledged * 1e6) / (run.endUs - requests[0]!.fromUs),
     )
   }
-  checkLatency(requests, measures.latencyMs, expect)
+  const ended = requests.filter(({ untilUs }) => untilUs <= run.endUs)
+  checkLatency(ended, measures.latencyMs, expect)
   for (const site of measures.sites ?? [])
     checkLatency(
-      requests.filter(({ client }) => run.siteOf(client) === site.name),
+      ended.filter(({ client }) => run.siteOf(client) === site.name),
       site.latencyMs,
       expect,
     )
@@ -50,9 +50,9 @@ export function checkFigures(run: ObservedRun, measures: Measures, expect: Expec
 
 export function checkCounts(run: ObservedRun, stated: Measures['requests'], expect: Expect): void {
   const parts = [
-    [stated, run.requests],
-    [stated.reads, run.requests.filter(({ isRead }) => isRead)],
-    [stated.writes, run.requests.filter(({ isRead }) => !isRead)],
+    [stated, run.requestsAtEnd],
+    [stated.reads, run.requestsAtEnd.filter(({ isRead }) => isRead)],
+    [stated.writes, run.requestsAtEnd.filter(({ isRead }) => !isRead)],
   ] as const
   for (const [{ onTime, slow, unanswered }, requests] of parts) {
     const [counts, actual] = [{ onTime, slow, unanswered }, countsOf(requests)]
@@ -122,26 +122,19 @@ function checkLeaders(
 }
 
 function checkService(run: ObservedRun, measures: Measures, expect: Expect): void {
-  const { downtimes, stalls } = measures
+  const { outages, stalls } = measures
   const measured = { fromUs: measures.startupMs! * 1000, untilUs: run.endUs }
-  for (const stall of [...stalls, ...downtimes]) {
-    expect(run.answersIn(stall).length === 0, 'answer during an outage or stall', stall)
-    expect(
-      run.requests.some((item) => isMissed(item) && overlaps(item, stall)),
-      'outage without a missed request',
-      stall,
-    )
+  for (const stall of [...stalls, ...outages]) {
+    expect(run.successesIn(stall).length === 0, 'success during an outage or stall', stall)
+    const isFelt = run.requests.some((item) => (isMissed(item) || !isSuccess(item)) && overlaps(item, stall))
+    const hasFault =
+      run.faults.some(({ fromUs }) => fromUs < stall.untilUs) || run.events('intervened').length > 0
+    expect(isFelt || hasFault, 'outage without a missed request or a fault', stall)
     expect(lengthUs(stall) > 100_000 && stall.untilUs <= run.endUs, 'length of an outage', stall)
     expect(stall.isOpen === (stall.untilUs === run.endUs), 'open outage', stall)
   }
   for (const outage of run.certainOutages.filter(({ fromUs }) => fromUs >= measured.fromUs))
-    expect(coveredUs(outage, downtimes) === lengthUs(outage), 'outage that is not reported', outage)
-  const longestMs = Math.max(0, ...downtimes.map(lengthUs)) / 1000
+    expect(coveredUs(outage, outages) === lengthUs(outage), 'outage that is not reported', outage)
+  const longestMs = Math.max(0, ...outages.map(lengthUs)) / 1000
   expect(Math.abs(measures.longestOutageMs - longestMs) < 0.001, 'longest outage', longestMs)
-  const uptime = 1 - coveredUs(measured, downtimes) / lengthUs(measured)
-  expect(Math.abs(measures.uptime! - uptime) < 1e-6, 'time outside outages', {
-    stated: measures.uptime,
-    uptime,
-  })
-  checkAvailability(run, measures, expect)
 }

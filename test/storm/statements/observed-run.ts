@@ -209,23 +209,6 @@ export class ObservedRun {
     return (isHeld || (kind === 'loss' && probability === 1)) && this.#isOnLink(fault, from, to)
   }
 
-  /** The experiments of the trial have no link conditions, which would not count. */
-  get firstFaultUs(): number {
-    return this.faults[0]?.fromUs ?? Infinity
-  }
-
-  /** Equal for the clients whose links the faults of the period affect alike and, if they ask only their home, that have the same. */
-  groupOf(client: string, { fromUs, untilUs }: Period): string {
-    const affects = (fault: Fault, from: string, to: string): boolean =>
-      'links' in fault.action && fault.action.kind !== 'clog'
-        ? this.#isOnLink(fault, from, to)
-        : this.blocks(fault, from, to)
-    const links = this.faults
-      .filter((fault) => fault.fromUs < untilUs && fault.untilUs > fromUs)
-      .map((fault) => this.nodes.map((node) => [affects(fault, client, node), affects(fault, node, client)]))
-    return String([this.experiment.workload.targeting === 'home' && this.homeOf(client), links])
-  }
-
   #isOnLink({ action, targets }: Fault, from: string, to: string): boolean {
     const links = String(action['links'])
     const hasClient = from.startsWith('c') || to.startsWith('c')

@@ -165,12 +165,6 @@ export const laws = {
         !timesWith(0, page).some((zero) => zero.fromUs < untilUs && untilUs < zero.untilUs),
     )
   },
-  'the curve rises only when a request succeeds': ({ run, curve }) =>
-    curve.every(
-      ({ fromUs, value }, i) =>
-        (value ?? 0) <= (curve[i - 1]?.value ?? 1) ||
-        run.requests.some((request) => isSuccess(request) && request.untilUs === fromUs),
-    ),
   'the chart and the steps speak of an outage only if the nodes could not serve': ({
     labels,
     steps,

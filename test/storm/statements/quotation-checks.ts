@@ -18,21 +18,14 @@ const shapeOf = (text: string): string => bare(text).replaceAll(/\d+/g, '0')
 /** `quoted` are the items of the list. `faultless` gives what is said after start-up in the run without faults. */
 export function checkQuotations(
   run: ObservedRun,
-  { said, saidWithoutFaults, impact }: Measures,
+  { said, saidWithoutFaults, worst }: Measures,
   quoted: readonly string[],
   log: { readonly own: readonly LogLine[]; readonly faultless: () => readonly LogLine[] },
   expect: Expect,
 ): void {
   if (quoted.length === 0) return
   const { fromUs, untilUs } = said!
-  if (impact!.kind === 'outage' || impact!.kind === 'sustained') {
-    const isAnswered = run.answersIn({ fromUs, untilUs: impact!.fromUs }).length > 0
-    expect(
-      fromUs <= impact!.fromUs && untilUs === impact!.untilUs && !isAnswered,
-      'quotation: its period',
-      said,
-    )
-  }
+  expect(fromUs <= worst!.fromUs && untilUs === worst!.untilUs, 'quotation: its period', said)
   const inPeriod = log.own.filter(({ timeUs }) => fromUs <= timeUs && timeUs < untilUs)
   // The notes of a Byzantine node are not counted, nor the role in which a node starts.
   const isCounted = ({ timeUs }: LogLine): boolean =>

@@ -5,7 +5,6 @@ import { join } from 'node:path'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { runMeterOptions } from '../../../src/core/experiment/run-checker.ts'
 import { measure } from '../../../src/core/measure/measures.ts'
-import { shownMeasures } from '../../../src/core/measure/shown-measures.ts'
 import { resultText } from '../../../src/core/narrative/result/result-text.ts'
 import { ruleSwitches } from '../../../src/core/narrative/rule-switches.ts'
 import { failoverMsOf, resultOf } from '../../../src/core/narrative/run-summary.ts'
@@ -41,7 +40,7 @@ export async function pageOf(experiment: Experiment): Promise<Page> {
   return {
     run,
     markdown,
-    outages: document.measures.curves!.outages!,
+    outages: document.measures.outages,
     listedAvailability: listed.availability,
     listedOutageUs: listed.outageUs,
     otherEndings: endingsOf(run).map((trace) => serviceIn(document, trace)),
@@ -109,10 +108,10 @@ function serviceIn(document: ReportDocument, trace: readonly TraceEvent[]): stri
     service.text,
     rows.filter(({ step }) => step?.kind !== 'after').map(({ cells }) => cells.slice(3, 5)),
     failoverMsOf({ ...run, narratedEvents: events, endUs: run.durationUs }),
-    shownMeasures(measures).leaderChanges,
+    measures.leaderChanges,
     measures.availability,
     measures.curves!.served,
-    measures.curves!.outages,
+    measures.outages,
     measures.disruptions,
     measures.series.requests,
   ])

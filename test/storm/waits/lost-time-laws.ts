@@ -4,7 +4,7 @@ import { checkExperiment } from '../../../src/core/experiment/check-experiment.t
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { runSetup } from '../../../src/core/experiment/run-setup.ts'
 import { systemModelOf } from '../../../src/core/experiment/system-model-of.ts'
-import { lostParts } from '../../../src/core/measure/availability/lost-parts.ts'
+import { requestParts } from '../../../src/core/measure/account/lost-parts.ts'
 import { CurrentCluster } from '../../../src/core/measure/disruption/current-cluster.ts'
 import { Connectivity } from '../../../src/core/measure/disruption/impairment.ts'
 import type { ChainStep } from '../../../src/core/model/results/wait-chain.ts'
@@ -32,7 +32,7 @@ export async function profiled(experiment: Experiment) {
     trace,
     measures.deadlineMs,
   )
-  return { ...checked, experiment, measures, run, parts: lostParts(measures) }
+  return { ...checked, experiment, measures, run, parts: requestParts(measures) }
 }
 
 export type Profiled = Awaited<ReturnType<typeof profiled>>
@@ -56,7 +56,7 @@ export function sumBreaches({ run, measures: { lostTime }, parts }: Profiled): s
 }
 
 /**
- * A request is `unreachable` while the faults leave too few of the nodes that it needs, and never while they stop no node
+ * A request is `unreachable` while the faults leave too few of the nodes that it needs or cut its client off, and never while they stop no node
  * and cut no link. For a protocol that needs one majority, the faults decide every moment.
  */
 export function unreachableBreaches({ run, experiment, parts }: Profiled): string[] {
@@ -81,8 +81,9 @@ export function unreachableBreaches({ run, experiment, parts }: Profiled): strin
             ({ members, count }) => members.filter((node) => running.includes(node)).length < count,
           )
       const isWhole = peerCounts.filter((count) => count === run.nodes.length).length === run.nodes.length
+      const isCutOff = running.some((node) => !run.areLinked(miss.client, node, atUs))
       const mayBeUnreachable = needsMajority
-        ? lacksNodes
+        ? lacksNodes || isCutOff
         : lacksNodes ||
           !isWhole ||
           run.activeFaults(atUs).some(({ faultKind }) => /byzantine|partition/.test(faultKind))

@@ -29,7 +29,7 @@ export function rowOf(
       successRate: 1,
       refusedShare: 0,
       failoverMs: null,
-      answerGapMsMax: 20,
+      longestOutageMs: 20,
       latencyP50Ms: 2,
       latencyP99Ms: 10,
       messagesPerAnswer: 4,

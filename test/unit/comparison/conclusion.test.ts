@@ -76,7 +76,7 @@ test('the conclusion names the loss first, then its price, then what is guarante
     'With “Asynchronous”, writes are lost in 20 of 20 runs. ' +
       'With “Semi-synchronous” or “Synchronous”, the median latency is 43 ms instead of 1.3 ms. ' +
       'The difference holds in all 20 seeds. ' +
-      'In 20 seeds, no clear difference was found in availability and longest time without an answer. ' +
+      'In 20 seeds, no clear difference was found in availability and longest outage. ' +
       'With “Semi-synchronous” or “Synchronous”, safe data is guaranteed.',
   )
   expect(textOf(replicationModes(), 'zh-CN')).toMatch(
@@ -241,7 +241,7 @@ describe('a difference', () => {
   test('must be large in three quarters of the seeds', () => {
     const slowIn = (count: number) => [
       rowOf(nodes(3)),
-      rowOf(nodes(5), (seed) => ({ answerGapMsMax: seed <= count ? 400 : 21 })),
+      rowOf(nodes(5), (seed) => ({ longestOutageMs: seed <= count ? 400 : 21 })),
     ]
     expect(measuresOf(...slowIn(14))).toEqual([])
     expect(textOf(slowIn(15))).toContain(
@@ -269,7 +269,7 @@ describe('a difference', () => {
 
   test('has one figure on each side, so rows that are far apart get a sentence each', () => {
     const rows = [0.5, 0.7, 0.99].map((availability, i) =>
-      rowOf(nodes(3 + 2 * i), () => ({ availability, answerGapMsMax: 10_000 * (1 - availability) })),
+      rowOf(nodes(3 + 2 * i), () => ({ availability, longestOutageMs: 10_000 * (1 - availability) })),
     )
     expect(conclusionOf(compareRows(rows), experiment, 'en').details.slice(0, 2)).toEqual([
       'With 3 nodes, availability is 50.0 %, against 99.0 % with 7 nodes.',
@@ -279,7 +279,7 @@ describe('a difference', () => {
 
   test('is not named in a figure that one of two rows lacks, and the conclusion lists what was compared', () => {
     const sharded = rowOf(system('sharding'), () => ({ keysMovedShare: 0.7 }))
-    const old = rowOf(system('raft'), () => ({ answerGapMsMax: null, messagesPerAnswer: null }))
+    const old = rowOf(system('raft'), () => ({ longestOutageMs: null, messagesPerAnswer: null }))
     expect(textOf([sharded, old])).toMatch(
       /^In 20 seeds, no clear difference was found in availability, median latency and latency p99\./,
     )
@@ -305,7 +305,7 @@ describe('a difference', () => {
     const noise = () => ({
       ...(random.chance(0.5) && ({ data: 'writes', amount: random.integer(1, 50) } as const)),
       availability: random.integer(50, 100) / 100,
-      answerGapMsMax: random.integer(0, 2000),
+      longestOutageMs: random.integer(0, 2000),
       latencyP50Ms: 2 ** random.integer(0, 6),
     })
     const trials = Array.from({ length: 200 }, () =>

@@ -33,7 +33,7 @@ const reservedRemedies = [
   [
     'timeout-below-round-trip',
     'config.electionTimeoutMs=240',
-    /without an answer fell from 4\.0 s .* still miss the deadline/,
+    /longest outage fell from 4\.0 s .* still miss the deadline/,
   ],
   ['slow-participant', 'config.voteTimeoutMs=1600', /still miss the deadline/],
   ['upgrade-with-bad-link', 'nodes=5', /to 100\.0 %.* A fault had no effect/],

@@ -42,11 +42,11 @@ test.each(reservationRules)(
 test.each([
   [{ availability: 0.9 }, true],
   [{ availability: 0.7 }, false],
-  [{ answerGapMsMax: 1000 }, true],
-  [{ answerGapMsMax: 1100 }, false],
+  [{ longestOutageMs: 1000 }, true],
+  [{ longestOutageMs: 1100 }, false],
   [{ successRate: 0.99 }, true],
 ])('a disruption is removed if a third of one of its figures remains: %j is %s', (change, isRemoved) => {
-  const disrupted = { availability: 0.4, answerGapMsMax: 3000, successRate: 0.9, hasOutage: true }
+  const disrupted = { availability: 0.4, longestOutageMs: 3000, successRate: 0.9 }
   const [before, after] = [disrupted, { ...disrupted, ...change }].map((one) => trials(() => one)[0]!)
   expect(removesHarm('service', before!, after!)).toBe(isRemoved)
 })

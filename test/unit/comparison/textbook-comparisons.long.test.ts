@@ -224,6 +224,6 @@ test.each([
 ])('a campaign of %s concludes only from the figures that it has', (release, name, expected) => {
   const file = CampaignFile.resume(join(releasedCopy(release, 'campaigns'), `${name}.campaign`))
   const { compared } = campaignComparison(file)
-  expect(compared.filter((measure) => !/^(availability|latency)/.test(measure))).toEqual([])
+  expect(compared.filter((measure) => !/^(availability|latency|longestOutage)/.test(measure))).toEqual([])
   expect(wordsOf(file)[1]).toMatch(expected)
 })

@@ -54,7 +54,7 @@ describe('a stall within the fault model', () => {
 
 test('responses that miss the deadline still count as progress', async () => {
   const slow = await run({ faults: [delay(10)], deadlineMs: 5, durationSeconds: 6, budget: 'must-survive' })
-  expect(slow.measures.longestUnservedMs).toBeGreaterThan(budgetOf(slow.experiment).pauseMsMax!)
+  expect(slow.measures.lostMs).toBeGreaterThan(budgetOf(slow.experiment).pauseMsMax!)
   expect(livenessOf(slow).answer).toBe('ok')
 })
 

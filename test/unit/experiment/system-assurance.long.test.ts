@@ -499,7 +499,7 @@ describe('the disruptions of a real system', () => {
       ...writes(2, 1, 'fail'),
     ]).flat()
     const parts = [leads('n1'), writes(1, 5, 'ok'), follows, failures, leads('n2'), writes(2, 5, 'ok')]
-    expect(measuresOf(parts, { ...manifest, serves: 'leaders' }).downtimes).toHaveLength(1)
+    expect(measuresOf(parts, { ...manifest, serves: 'leaders' }).outages).toHaveLength(1)
   })
 
   test('are answered with every fault that was active, and no mechanism', () => {

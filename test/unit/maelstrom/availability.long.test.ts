@@ -26,7 +26,7 @@ test('a node that only returns errors leaves one client of three unserved, in a 
 
 test('measures with a disruption by error replies are valid in a run file', () => {
   const measures = measuresWith('g-counter', (_, node) => (node === 'n2' ? unavailable : null))
-  expect(measures.disruptions[0]!.evidence.errors).toEqual(['error 11 (temporarily-unavailable)'])
+  expect(measures.disruptions[0]!.unanswered).toBeGreaterThan(0)
   expect(validateWith(measuresGuard, measures)).toEqual(measures)
 })
 

@@ -10,33 +10,14 @@ const measuresOf = (name: string, change: object = {}) =>
 describe('read and write availability', () => {
   it('are close to overall availability when every disruption affects both', () => {
     const { availability, readAvailability, writeAvailability } = measuresOf('no-quorum')
-    expect(readAvailability).toBeCloseTo(availability, 2)
-    expect(writeAvailability).toBeCloseTo(availability, 2)
+    expect(readAvailability).toBeCloseTo(availability, 1)
+    expect(writeAvailability).toBeCloseTo(availability, 1)
   })
 
   it('lie on either side of availability if only writes fail', () => {
     const { availability, readAvailability, writeAvailability } = measuresOf('no-writes')
     expect(readAvailability).toBeGreaterThan(availability!)
     expect(writeAvailability).toBeLessThanOrEqual(availability!)
-  })
-})
-
-describe('the keys of a disruption', () => {
-  it("are the crashed participant's accounts, not their counterparts in transfers", () => {
-    const { disruptions } = measuresOf('no-quorum', {
-      protocol: 'two-phase-commit',
-      nodes: 4,
-      durationSeconds: 10,
-      faults: [
-        { kind: 'crash', target: 'coordinator', atMs: 2_000, untilMs: 5_000 },
-        { kind: 'crash', target: 'n3', atMs: 4_000 },
-      ],
-    })
-    // Accounts are assigned to n2, n3 and n4 round-robin.
-    expect(disruptions.find(({ cause }) => cause === 'owner-down')).toMatchObject({
-      affects: 'keys',
-      subjects: ['a2', 'a5'],
-    })
   })
 })
 

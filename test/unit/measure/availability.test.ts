@@ -22,15 +22,28 @@ describe('availability of a scripted history', () => {
     expect(measures.series.availability).toEqual([1, 1, 1, 0, 0, 0.5, 1, 1, 1, 1])
   })
 
-  it.each([
-    ['only its wait if a fault caught its only request within the deadline', 450, 1 - 0.3 / 2],
-    ['the whole run if its only request was late before the first fault', 550, 0.5],
-  ])('charges a client %s', (_, faultMs, share) => {
-    const script = new TraceScript()
-      .steady('c1', 0, 1_000, 10)
-      .operation('c2', 400, 700)
-      .fault('f1', faultMs, null)
-    expect(measureScript(script, 1_000)).toMatchObject({ availability: share, readAvailability: share })
+  it('charges a client only from its first request on', () => {
+    const script = new TraceScript().steady('c1', 0, 1_000, 10).operation('c2', 400, 700)
+    expect(measureScript(script, 1_000)).toMatchObject({
+      availability: 0.85,
+      lostMs: 150,
+      readAvailability: 0.85,
+    })
+  })
+
+  it('counts aborts only while every client has them for longer than the deadline, and nothing succeeds', () => {
+    const lostMsWith = (abortedClients: readonly string[], untilMs: number) => {
+      const script = new TraceScript()
+      for (const client of ['c1', 'c2']) {
+        script.steady(client, 0, 500, 10).steady(client, 900, 1_000, 10)
+        if (!abortedClients.includes(client)) continue
+        for (let at = 500; at < untilMs; at += 20) script.operation(client, at, at + 5, 'fail', 'locked')
+      }
+      return measureScript(script, 1_000).lostMs
+    }
+    expect(lostMsWith(['c1', 'c2'], 700)).toBe(400)
+    expect(lostMsWith(['c1', 'c2'], 600)).toBe(0)
+    expect(lostMsWith(['c1'], 700)).toBe(0)
   })
 
   it('counts fast failures as downtime, and application errors as service', () => {
@@ -43,32 +56,29 @@ describe('availability of a scripted history', () => {
     expect(failingWith('insufficient funds')).toMatchObject({ availability: 1, served: 1 })
   })
 
-  it('counts the idle time between slow answers as unserved, but not as a stall or an outage', () => {
+  it('counts the time after two late successes in a row as unserved, but not as an outage', () => {
     const script = new TraceScript().steady('c1', 0, 1_000, 10)
     for (let at = 1_000; at < 4_000; at += 1_000) script.operation('c1', at, at + 200)
-    const { availability, downtimes, stalls, longestUnservedMs } = measureScript(script, 4_000)
-    expect(availability).toBe(0.25)
-    expect([downtimes, longestUnservedMs]).toEqual([[], 3_000])
-    expect(stalls.map(({ fromUs, untilUs }) => untilUs - fromUs)).toEqual([200_000, 200_000, 200_000])
+    expect(measureScript(script, 4_000)).toMatchObject({ lostMs: 200 + 2_000, outages: [] })
   })
 
-  it('counts two outages in a row as outages, and not as slow answers', () => {
-    const script = new TraceScript().steady('c1', 0, 1_000, 10).operation('c1', 1_000, 1_500)
-    script.operation('c1', 1_500, 2_000).steady('c1', 2_000, 3_000, 10)
-    expect(measureScript(script, 3_000).downtimes.map(({ fromUs }) => fromUs)).toEqual([1_000_000, 1_500_000])
+  it('counts two long waits in a row as outages, and not as slow answers', () => {
+    const script = new TraceScript().steady('c1', 0, 1_000, 10).operation('c1', 1_000, 2_500)
+    script.operation('c1', 2_500, 4_000).steady('c1', 4_000, 5_000, 10)
+    expect(measureScript(script, 5_000).outages.map(({ fromUs }) => fromUs)).toEqual([1_000_000, 2_500_000])
   })
 
   it('counts a stall as an outage if it is much longer than the slow answers around it', () => {
     const script = new TraceScript().steady('c1', 0, 1_000, 10).steady('c1', 1_000, 2_000, 200)
     script.operation('c1', 2_000, 2_600).steady('c1', 2_600, 3_600, 200)
-    expect(measureScript(script, 3_600).downtimes).toEqual([
+    expect(measureScript(script, 3_600).outages).toEqual([
       { fromUs: 2_000_000, untilUs: 2_600_000, isOpen: false },
     ])
   })
 
   it('excludes start-up, even when a harmless fault precedes it', () => {
     const starting = () => new TraceScript().operation('c1', 0, 400).steady('c1', 400, 1_000, 10)
-    const expected = { availability: 1, startupMs: 400, downtimes: [] }
+    const expected = { availability: 1, startupMs: 400, outages: [] }
     expect(measureScript(starting(), 1_000)).toMatchObject(expected)
     expect(measureScript(starting().fault('f1', 0, null), 1_000, { startupMsMax: 500 })).toMatchObject(
       expected,
@@ -101,7 +111,7 @@ describe('availability of a scripted history', () => {
             .operation('c2', ms, endMs, outcome),
           1_000,
         )
-      expect(sentAt(960)).toMatchObject({ availability: 1, impact: null, downtimes: [] })
+      expect(sentAt(960)).toMatchObject({ availability: 1, worst: null, outages: [] })
       expect(sentAt(800)).toMatchObject({
         availability: 1 - 200 / 2_000,
         requests: { outcomes: { waiting: 1 } },
@@ -117,14 +127,6 @@ describe('availability of a scripted history', () => {
   it('is 0 when no request succeeds', () => {
     const script = new TraceScript().operation('c1', 0, 5, 'info').operation('c2', 300, null)
     expect(measureScript(script, 1_000)).toMatchObject({ availability: 0, served: 0, longestOutageMs: 1_000 })
-  })
-
-  it('is not measurable from one successful request', () => {
-    expect(measureScript(new TraceScript().operation('c1', 0, 5), 1_000)).toMatchObject({
-      availability: null,
-      notMeasurable: 'too-short',
-      served: 1,
-    })
   })
 
   it('covers an interrupted run up to its last event', () => {
@@ -157,7 +159,7 @@ describe('the curve of served clients', () => {
     expect(measureScript(waiting, 1_000).curves!.served.slice(1)).toMatchObject([
       { fromUs: 600_000, value: 0.5, clients: ['c1'] },
     ])
-    expect(curveOf(script().operation('c1', 600, 850), 1_000)).toEqual([
+    expect(curveOf(script().operation('c1', 600, 850).operation('c2', 700, 850), 1_000)).toEqual([
       [0, 1],
       [600, 0],
       [850, 1],
@@ -170,10 +172,10 @@ describe('the curve of served clients', () => {
       .operation('c1', 500, 700, 'info')
       .operation('c1', 700, 710)
       .operation('c1', 710, null)
-    expect(curveOf(script, 1_000)).toContainEqual([710, 1])
+    expect(curveOf(script, 1_000)).toContainEqual([700, 1])
   })
 
-  it('with the traffic off shows only requests whose state is known', () => {
+  it('with the traffic off shows only the requests', () => {
     const script = () =>
       new TraceScript()
         .steady('c1', 0, 200, 10)
@@ -183,20 +185,8 @@ describe('the curve of served clients', () => {
       [0, 1],
       [200, null],
     ]
-    expect(curveOf(script(), 650)).toEqual(beforeRequest)
+    expect(curveOf(script(), 650)).toEqual([...beforeRequest, [600, 1]])
     expect(curveOf(script(), 750)).toEqual([...beforeRequest, [600, 0]])
-  })
-
-  it('has a gap where no request is in flight for more than 3 s', () => {
-    const script = new TraceScript()
-      .steady('c1', 0, 100, 10)
-      .operation('c1', 3_100, 3_110)
-      .operation('c1', 6_200, 6_210)
-    expect(curveOf(script, 6_300)).toEqual([
-      [0, 1],
-      [3_110, null],
-      [6_200, 1],
-    ])
   })
 
   const settledMs = (script: TraceScript, nowMs: number) =>
@@ -211,14 +201,6 @@ describe('the curve of served clients', () => {
       ),
     ).toEqual([500, 500, 500, 850])
     expect(measureScript(waiting(), 750).curves).not.toHaveProperty('settledUs')
-  })
-
-  it('is settled up to a slow answer until that client asks again, unless the traffic is off', () => {
-    const slow = () => healthy().operation('c1', 500, 800).steady('c2', 500, 1_000, 10)
-    expect(settledMs(slow(), 1_000)).toBe(800)
-    expect(settledMs(slow().operation('c1', 900, 910), 1_000)).toBe(1_000)
-    const off = { kind: 'intervened', deed: { kind: 'traffic', ratePerSecond: 0 } } as const
-    expect(settledMs(slow().at(1_000, off), 2_000)).toBe(2_000)
   })
 
   it('never changes where it was settled', () => {

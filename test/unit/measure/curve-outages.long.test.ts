@@ -1,8 +1,10 @@
 /** The outages and the counts that the answer about the service gives for textbook clusters. */
+import { experimentFile } from '../experiment/experiment-file.ts'
+import { accountOf } from '../../../src/core/measure/account/account.ts'
+import { unservedKeysOf } from '../../../src/core/measure/account/outages.ts'
 import { describe, expect, test } from 'vitest'
 import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
 import { textbookCluster } from '../../../src/core/experiment/sandbox.ts'
-import { KeyLog } from '../../../src/core/measure/curves/unserved-keys.ts'
 import { measure } from '../../../src/core/measure/measures.ts'
 import { answerText } from '../../../src/core/narrative/result/result-text.ts'
 import { serviceAnswer } from '../../../src/core/narrative/result/service-answer.ts'
@@ -49,12 +51,12 @@ test.each(everyNth(10, momentsMs))(
   },
 )
 
-test('requests that only the final healing answers were still waiting, although JSON counts them as slow', () => {
+test('requests that only the final healing answers were still waiting, in JSON too', () => {
   const { text, slow } = play('two-phase-commit', [crash('n1', 1_500)], [], 3)
   expect(text).toMatch(
     /^Not from 1\.5 s to the end at 3\.0 s\. 2 requests still waiting at the end, the rest/,
   )
-  expect(slow).toBe(2)
+  expect(slow).toBe(0)
   expect(play('two-phase-commit', [crash('n1', 1_500, 3_000)]).text).toMatch(/slow .*, none unanswered/)
 })
 
@@ -71,10 +73,21 @@ test('slow answers between two failures separate their outages', () => {
   )
 })
 
+test('a failover is an outage, however long the deadline', () => {
+  const experiment = experimentFile('stall-within-deadline')
+  const { measures } = checkExperiment(experiment, { fingerprinted: false })
+  const leaderless = measures.quorum!.findLast(({ state }) => state === 'no-leader')!
+  expect(measures.requests).toMatchObject({ slow: 0, unanswered: 0 })
+  expect(measures.outages).toEqual([
+    { fromUs: leaderless.fromUs, untilUs: leaderless.untilUs, isOpen: false },
+  ])
+  expect(serviceAnswer({ experiment, measures }).state).toBe('paused')
+})
+
 test('one slow request in a working cluster is no outage', () => {
   const drop = { kind: 'intercept', next: { type: 'Promise', count: 2 }, how: { kind: 'drop' }, atMs: 1_130 }
   const { text, measures } = play('paxos', [], [drop])
-  expect(text).toMatch(/^Slowly, once\./)
+  expect(text).toMatch(/^Partly: c2 was not served for 0\.5 s\. 1 request slow/)
   expect(measures.curves!.served.map(({ value }) => value)).not.toContain(0)
 })
 
@@ -118,9 +131,8 @@ test('a request that is sent before the restart, and answered on time after it, 
   const send = { kind: 'ask', client: 'u1', operation: { f: 'read-balances' }, byUser: true, atMs: 2_950 }
   const { outage, measures } = play('two-phase-commit', [crash('n1', 1_300, 3_000)], [send])
   const rise = measures.curves!.served.find(({ fromUs, value }) => fromUs > 2e6 && value !== 0)!
-  expect(rise.fromUs).toBeGreaterThan(3_000_000)
-  expect(outage!.untilUs).toBeGreaterThan(3_000_000)
-  expect(measures.curves!.outages).toHaveLength(1)
+  expect([rise.fromUs, outage!.untilUs]).toEqual([3_000_000, 3_000_000])
+  expect(measures.outages).toHaveLength(1)
 })
 
 describe('with the traffic off', () => {
@@ -146,9 +158,9 @@ describe('with the traffic off', () => {
         [off, ...earlier, send('u2', 1_600, { home: follower })],
       )
       expect(text).toMatch(
-        /^Not for 0\.\d s\. No request succeeded from 1\.50 to 2\.\d+ s\. 1 request slow \(over 200 ms\)/,
+        /^Not for 0\.\d s\. No request succeeded from 1\.60 to 2\.\d+ s\. 1 request slow \(over 200 ms\)/,
       )
-      expect(outage!.fromUs).toBe(1_500_000)
+      expect(outage!.fromUs).toBe(1_600_000)
     },
   )
 
@@ -192,19 +204,25 @@ describe('with the traffic off', () => {
   })
 })
 
-test('a run in which every request is aborted is not said to have been served on time', () => {
+test('a run in which every request is aborted has an outage', () => {
   const script = new TraceScript()
   for (let atMs = 0; atMs < 1_000; atMs += 100) script.operation('c1', atMs, atMs + 10, 'fail', 'locked')
   const measures = measure(script.trace(), { workUntilUs: 1e6 })
   expect(
     answerText(serviceAnswer({ experiment: textbookCluster('two-phase-commit'), measures }), 'en'),
-  ).toMatch(/^Answered, but no request succeeded\. 10 requests refused or aborted \(“locked”\)/)
+  ).toMatch(/^Not from 0\.0 ms to the end at 0\.9 s\. 10 requests refused or aborted \(“locked”\)/)
 })
 
 test('a key is named as unserved only if a client asked for it in that time', () => {
-  const log = new KeyLog()
-  log.completed('asked', { fromUs: 2_100, untilUs: 2_600 }, false, false)
-  log.completed('later', { fromUs: 5_000, untilUs: 5_100 }, false, false)
-  const unserved = log.unservedIn([{ fromUs: 2_000, untilUs: 3_000 }], [], { nowUs: 6_000, deadlineUs: 100 })
+  const failed = (key: string, fromUs: number, untilUs: number) =>
+    ({ client: 'c1', operation: { f: 'read', key }, fromUs, untilUs, outcome: 'failure' }) as const
+  const account = accountOf({
+    requests: [failed('asked', 2_100, 2_600), failed('later', 5_000, 5_100)],
+    period: { fromUs: 0, untilUs: 6_000 },
+    deadlineUs: 100,
+    lacking: new Map(),
+    idle: new Map(),
+  })
+  const unserved = unservedKeysOf(account, [{ fromUs: 2_000, untilUs: 3_000 }])
   expect(unserved.map(({ keys }) => keys)).toEqual([['asked']])
 })

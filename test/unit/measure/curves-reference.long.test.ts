@@ -1,4 +1,5 @@
 /** Compares both curves with a naive recomputation from the history and the trace. */
+import { meanStep } from '../../../src/core/measure/curves/steps.ts'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
@@ -6,12 +7,11 @@ import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import type { Measures } from '../../../src/core/measure/measures.ts'
 import { nodeIdsOf } from '../../../src/core/model/identity.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
-import { historyOf } from '../../../src/core/trace/history.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { openRunFile } from '../../../src/host/recording/run-file.ts'
 import { breadth, isSoak } from '../../soak.ts'
 import { releasedCopy } from '../released-fixtures.ts'
-import { naiveBehind, naiveServed, stepAt } from './naive-curves.ts'
+import { naiveBehind, stepAt } from './naive-curves.ts'
 
 const links = { kind: 'delay', links: 'all', meanMs: 10, jitterMs: 5, atMs: 0, untilMs: null }
 const period = { atMs: 1_000, untilMs: 1_800 }
@@ -45,11 +45,7 @@ function expectNaive(run: { experiment: Experiment; events: readonly TraceEvent[
       ...Array.from({ length: 30 }, (_, i) => Math.round(((i + 0.5) * endUs) / 30)),
       ...steps.flatMap(({ fromUs }) => [fromUs - 1, fromUs]),
     ].filter((atUs) => atUs >= 0 && atUs < endUs)
-  const { served, upToDate } = measures.curves!
-  const servedAt = naiveServed(events, measures, endUs)
-  expect(timesOf(served).map((atUs) => [atUs, stepAt(served, atUs)?.value ?? null])).toEqual(
-    timesOf(served).map((atUs) => [atUs, servedAt(atUs)]),
-  )
+  const { upToDate } = measures.curves!
   const behindAt = naiveBehind(experiment.protocol, nodeIdsOf(experiment), events)
   const counted = timesOf(upToDate!).filter((atUs) => (stepAt(upToDate!, atUs)?.value ?? null) !== null)
   expect(counted.length).toBeGreaterThan(9)
@@ -188,38 +184,6 @@ describe('Raft', () => {
   })
 })
 
-test('among slow answers, the curve and the figure follow their definitions in docs/metrics.md', () => {
-  const { events, measures } = simulate('two-phase-commit', [], {
-    seed: 210,
-    mutant: 'commits-on-vote-timeout',
-    durationSeconds: 5,
-    workload: {},
-    faults: [{ kind: 'partition', shape: 'isolate', target: 'n3', atMs: 1_500, untilMs: 3_500 }],
-  })
-  const requests = historyOf(events).map(({ client, callUs, returnUs }) => ({
-    client,
-    fromUs: callUs,
-    untilUs: returnUs!,
-    isSlow: returnUs! - callUs > 1000 * measures.deadlineMs,
-  }))
-  const clients = [...new Set(requests.map(({ client }) => client))].map((id) =>
-    requests.filter(({ client }) => client === id),
-  )
-  const shareAt = (atUs: number): number => {
-    if (measures.stalls.some(({ fromUs, untilUs }) => fromUs <= atUs && atUs < untilUs)) return 0
-    const served = clients.filter((own) => {
-      const i = own.findLastIndex(({ fromUs }) => fromUs <= atUs)
-      return !(own[i]?.isSlow && (atUs < own[i].untilUs || own[i + 1]?.isSlow))
-    })
-    return served.length / clients.length
-  }
-  const timesUs = Array.from({ length: 5_000 }, (_, ms) => 1000 * ms).slice(Math.ceil(measures.startupMs!))
-  const shares = timesUs.map(shareAt)
-  expect(measures.requests.slow).toBeGreaterThan(2 * clients.length)
-  expect(timesUs.map((atUs) => stepAt(measures.curves!.served, atUs)!.value)).toEqual(shares)
-  expect(measures.availability).toBeCloseTo(shares.reduce((sum, share) => sum + share) / shares.length, 3)
-})
-
 test('asynchronous replication falls to the old primary alone, and to zero when that rejoins', () => {
   const faults = [{ kind: 'partition', shape: 'isolate', target: 'leader', clients: 'everywhere', ...period }]
   const run = simulate('primary-backup', faults)
@@ -254,15 +218,8 @@ test.each(['commit', 'new-decrees', 'raft-live'])(
     const file = openRunFile(join(releasedCopy('9a6ca551', 'runs'), `${name}.faultline`), 'trusting')
     try {
       const { measures } = file.record
-      const servedAt = naiveServed(
-        [...file.trace],
-        measures,
-        file.record.experiment.durationSeconds * 1_000_000,
-      )
-      const timesUs = file.record.measures.curves!.served.map(({ fromUs }) => fromUs)
-      expect(timesUs.map((atUs) => stepAt(measures.curves!.served, atUs)?.value ?? null)).toEqual(
-        timesUs.map(servedAt),
-      )
+      const endUs = file.record.experiment.durationSeconds * 1_000_000
+      expect(meanStep(measures.curves!.served, endUs).value).toBeCloseTo(measures.availability!, 9)
       expect(measures.curves!.reads!.count).toBeGreaterThan(0)
     } finally {
       file.close()

@@ -3,7 +3,7 @@ import { checkExperiment } from '../../../src/core/experiment/check-experiment.t
 import { withExperimentDefaults } from '../../../src/core/experiment/experiment-of.ts'
 import { runMeterOptions } from '../../../src/core/experiment/run-checker.ts'
 import { measure } from '../../../src/core/measure/measures.ts'
-import { recoveryMsMax } from '../../../src/core/measure/metrics.ts'
+import { recoveryMsMax } from '../../../src/core/measure/recovery.ts'
 import { summarizeRun } from '../../../src/core/narrative/run-summary.ts'
 import { summaryEvents } from '../../../src/core/narrative/summary-events.ts'
 import { summaryText } from '../../../src/core/narrative/summary-text.ts'
@@ -89,7 +89,9 @@ describe('a fault without effect', () => {
 
   it('is not blamed when a crashed primary is never replaced', () => {
     const { disruptions } = run('primary-backup', { config, faults, durationSeconds: 7 })
-    expect(disruptions).toMatchObject([{ cause: 'stuck-leader', faults: ['f2'] }])
+    expect(new Set(disruptions.map(({ cause, faults }) => `${cause} ${faults.join()}`))).toEqual(
+      new Set(['stuck-leader f2']),
+    )
   })
 
   it.each([0, 0.0001])(
@@ -115,14 +117,15 @@ describe('a fault without effect', () => {
 })
 
 describe('consecutive faults', () => {
-  it('get one disruption each, and an abort between them does not end the outage', () => {
+  it('get their own disruptions, and an abort between them does not end the outage', () => {
     const faults = [
       { kind: 'crash', atMs: 500, target: 'coordinator', untilMs: 2_500 },
       { kind: 'crash', atMs: 1_600, target: 'n3', untilMs: 4_500 },
     ]
     const { disruptions, summary } = run('two-phase-commit', { faults, durationSeconds: 6 })
-    expect(disruptions.slice(0, 2)).toMatchObject([
-      { fromUs: 500_000, untilUs: 2_500_000, faults: ['f1'] },
+    expect(disruptions.slice(0, 3)).toMatchObject([
+      { fromUs: 500_000, untilUs: 1_600_000, faults: ['f1'] },
+      { fromUs: 1_600_000, untilUs: 2_500_000, faults: ['f1'] },
       { fromUs: 2_500_000, untilUs: 4_500_000, faults: ['f2'] },
     ])
     // One or the other is down for 4 s, and the clients then need a retry.
@@ -134,7 +137,7 @@ describe('consecutive faults', () => {
       { kind: 'crash', atMs: 500, target: 'coordinator', untilMs: 2_000 },
       { kind: 'partition', shape: 'isolate', atMs: 1_000, target: 'n1', untilMs: 3_500 },
     ]
-    const [first, second] = run('two-phase-commit', { faults, durationSeconds: 5 }).withoutNeeds()
+    const [, first, second] = run('two-phase-commit', { faults, durationSeconds: 5 }).withoutNeeds()
     expect(first).toMatchObject({ evidence: { nodes: ['n1'], leaderWas: 'down' }, untilUs: 2_000_000 })
     expect(second).toMatchObject({ cause: 'partition', fromUs: 2_000_000, faults: ['f2'] })
   })
@@ -147,10 +150,11 @@ describe('a fault during another', () => {
       { kind: 'crash', atMs: 2_000, target: 'n3', untilMs: 3_000 },
     ]
     const found = run('two-phase-commit', { faults, durationSeconds: 6 }).withoutNeeds()
-    expect(found).toMatchObject([{ faults: ['f1'], evidence: { nodes: ['n1'], leaderWas: 'down' } }])
+    const ofCoordinator = { faults: ['f1'], evidence: { nodes: ['n1'], leaderWas: 'down' } }
+    expect(found.slice(0, 3)).toMatchObject([ofCoordinator, ofCoordinator, ofCoordinator])
   })
 
-  it('does not end the write disruption when it makes reads fail too', () => {
+  it('interrupts the disruption of writes with one of all requests', () => {
     const { disruptions } = run('dynamo', {
       nodes: 3,
       config: { N: 3, R: 2, W: 3, sloppy: false },
@@ -160,25 +164,11 @@ describe('a fault during another', () => {
         { kind: 'crash', atMs: 2_500, target: 'n3', untilMs: 3_000 },
       ],
     })
-    expect(disruptions.slice(0, 2)).toMatchObject([
-      { affects: 'writes', fromUs: 500_000, untilUs: 3_500_000, evidence: { needed: 3 } },
-      { affects: 'reads', fromUs: 2_500_000, untilUs: 3_000_000, evidence: { groups: [1], needed: 2 } },
+    expect(disruptions.slice(0, 3)).toMatchObject([
+      { affects: 'writes', evidence: { needed: 3 } },
+      { affects: 'all', untilUs: 3_000_000, evidence: { groups: [1] } },
+      { fromUs: 3_000_000, evidence: { needed: 3 } },
     ])
-  })
-
-  it('lists only the keys of its own shard', () => {
-    const { disruptions, summary } = run('sharding', {
-      durationSeconds: 6,
-      workload: { keys: 20, clients: 30, ratePerSecond: 100 },
-      faults: [
-        { kind: 'crash', atMs: 1_000, target: 'n2', untilMs: 3_000 },
-        { kind: 'pause', atMs: 2_000, target: 'n3', untilMs: 5_000 },
-      ],
-    })
-    const [first, second] = disruptions.map(({ subjects }) => subjects)
-    expect(second).not.toEqual([])
-    expect(second!.filter((key) => first!.includes(key))).toEqual([])
-    expect(summary.lines.join()).not.toContain('1 of 4 owners')
   })
 
   it('is blamed for stopping the new primary before the old one has stepped down', () => {
@@ -195,7 +185,6 @@ describe('a fault during another', () => {
       cause: 'stuck-leader',
       faults: ['f2'],
       evidence: { nodes: [] },
-      ending: { kind: 'healed', fault: 'f2' },
     })
   })
 
@@ -286,14 +275,14 @@ describe('a slow Raft leader', () => {
     const faults = [{ kind: 'crash', target: 'n3', atMs: 500 }, slow]
     const { disruptions } = run('raft', { nodes: 3, faults, deeds: [electFirst] })
     expect(disruptions).toMatchObject([
-      { cause: 'overload', faults: ['f1', 'f2'], evidence: { nodes: ['n1'] }, ending: { fault: 'f2' } },
+      { cause: 'overload', faults: ['f1', 'f2'], evidence: { nodes: ['n1'] } },
     ])
   })
 
   it('is replaced if the others have a quorum without it', () => {
     const { disruptions } = run('raft', { nodes: 3, faults: [slow], deeds: [electFirst] })
     expect(disruptions.at(-1)!.untilUs).toBeLessThan(slow.untilMs * 1000)
-    expect(disruptions[0]).toMatchObject({ cause: 'overload', faults: ['f1'] })
+    expect(disruptions[0]).toMatchObject({ faults: ['f1'] })
   })
 })
 
@@ -320,7 +309,7 @@ describe('a crash of the two-phase commit coordinator', () => {
 })
 
 describe('a lost quorum whose size changes', () => {
-  it('is reported with the range of running nodes', () => {
+  it('is reported with the running nodes of each period', () => {
     const { disruptions, summary } = run('raft', {
       nodes: 5,
       faults: [
@@ -328,7 +317,7 @@ describe('a lost quorum whose size changes', () => {
         { kind: 'crash', target: 'n4', atMs: 2_000, untilMs: 2_500 },
       ],
     })
-    expect(disruptions[0]!.evidence).toMatchObject({ largestGroup: { min: 1, max: 2 }, needed: 3 })
+    expect(disruptions.slice(0, 3).map(({ evidence }) => evidence.groups)).toEqual([[2], [1], [2]])
     expect(JSON.stringify(summary)).toContain('No majority was left while n1, n2 and n3 were down')
   })
 })

@@ -36,7 +36,7 @@ test('the drawn requests have the drawn states, disruptions, outage and availabi
     unanswered: bars('unanswered', ...clients).length,
   })
   expect(periods(measures.disruptions)).toEqual(bars('disruption', 'disruptions'))
-  expect(periods(measures.downtimes)).toEqual(bars('outage', 'outages'))
+  expect(periods(measures.outages)).toEqual(bars('outage', 'outages'))
   const notServedMs = bars('notServed', ...clients).reduce((sum, [from, until]) => sum + until - from, 0)
   expect(measures.availability).toBeCloseTo(1 - notServedMs / (clients.length * endMs))
   expect(picture).toContain(`>${Math.round(100 * measures.availability!)} % overall<`)

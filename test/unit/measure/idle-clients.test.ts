@@ -30,8 +30,8 @@ function failover(): TraceScript {
 
 test('the time without any answer is an outage, although the new leader idles a client just before it answers', () => {
   // An answer that was in flight at the crash arrives after both clients have begun to fail.
-  const { downtimes } = measured(failover().operation('c3', 900, 1_050).operation('c3', 1_060, 1_070, 'fail'))
-  expect(downtimes).toMatchObject([{ untilUs: 3_100_000, isOpen: false }])
+  const { outages } = measured(failover().operation('c3', 900, 1_050).operation('c3', 1_060, 1_070, 'fail'))
+  expect(outages).toMatchObject([{ untilUs: 3_000_000, isOpen: false }])
 })
 
 test('the idle clients of a dead node are not disrupted after the failover', () => {

@@ -4,7 +4,7 @@ import { checkLiveness } from '../../../src/core/experiment/budget/liveness.ts'
 import { unknownSystem } from '../../../src/core/measure/disruption/system-model.ts'
 import { createMeter } from '../../../src/core/measure/meter.ts'
 import { measure } from '../../../src/core/measure/measures.ts'
-import { jointRecoveryMs } from '../../../src/core/measure/recovery.ts'
+import { recoveryMsMax } from '../../../src/core/measure/recovery.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 import { injected } from '../../injected.ts'
 import { TraceScript } from './trace-script.ts'
@@ -19,17 +19,6 @@ describe('measuring operations and latency', () => {
       .operation('c3', 0, null)
       .trace()
     expect(measure(trace).operations).toEqual({ ok: 2, fail: 1, info: 2 })
-  })
-
-  it('times the longest wait for any answer, however short, and neither idle time nor start-up', () => {
-    const served = () => new TraceScript().operation('c1', 0, 300).steady('c1', 300, 400, 10)
-    const gapOf = (script: TraceScript) =>
-      measure(script.trace(), { startupMsMax: 500, workUntilUs: 2_000_000 }).answerGapMsMax
-    expect(gapOf(served().operation('c1', 900, 940))).toBe(40)
-    // The answer to c2 divides the wait of c1.
-    expect(gapOf(served().operation('c1', 900, 990).operation('c2', 920, 930))).toBe(60)
-    expect(gapOf(served().operation('c1', 900, 905, 'fail').operation('c2', 1_200, 1_210))).toBe(310)
-    expect(gapOf(served().operation('c1', 900, 2_500))).toBe(1_100)
   })
 
   it('finds the slowest request between start-up and the end, also one that is still in flight', () => {
@@ -85,9 +74,8 @@ describe('measuring operations and latency', () => {
       .trace()
     const measures = measure(trace, { workUntilUs: 1_000_000 })
     expect(measures.operations).toEqual({ ok: 101, fail: 0, info: 0 })
-    expect(measures.downtimes).toEqual([{ fromUs: 500_000, untilUs: 1_000_000, isOpen: true }])
+    expect(measures.outages).toEqual([{ fromUs: 500_000, untilUs: 1_000_000, isOpen: true }])
     expect(measures.recoveries[0]).toMatchObject({ interrupted: true, recoveryMs: null })
-    expect(measures.uptime).toBeCloseTo(0.5)
   })
 
   it('reports percentiles of acknowledged operations in milliseconds', () => {
@@ -115,8 +103,7 @@ describe('measuring operations and latency', () => {
       availability: null,
       notMeasurable: 'no-requests',
       served: null,
-      uptime: null,
-      downtimes: [],
+      outages: [],
       recoveries: [],
       messagesPerOperation: null,
       leaderChanges: 0,
@@ -145,7 +132,7 @@ describe('measuring downtime and recovery', () => {
       .steady('c1', 1_410, 3_000, 5)
 
   it('finds the period in which a client waited and none was served', () => {
-    expect(measure(leaderDies().trace()).downtimes).toEqual([
+    expect(measure(leaderDies().trace()).outages).toEqual([
       { fromUs: 1_000_000, untilUs: 1_400_000, isOpen: false },
     ])
   })
@@ -166,16 +153,16 @@ describe('measuring downtime and recovery', () => {
       system: { ...unknownSystem, hasLeader: false },
     })
     expect(measures.recoveries.map(({ recoveryMs }) => recoveryMs)).toEqual([2_300, 2_200])
-    expect(jointRecoveryMs(measures)).toBe(2_300)
+    expect(recoveryMsMax(measures)).toBe(2_300)
   })
 
-  it('tells the liveness verdict the longest time without an answer, which may begin before the outage', () => {
+  it('gives the liveness verdict the length of the outage', () => {
     const script = new TraceScript().steady('c1', 0, 1_000, 10).steady('c2', 0, 1_000, 10)
     script.operation('c1', 1_000, 3_000).operation('c2', 1_000, 1_010).operation('c2', 1_400, 3_000)
     const measures = measure(script.steady('c1', 3_000, 4_000, 10).trace())
     expect(measures.longestOutageMs).toBe(1_600)
     expect(formatText(checkLiveness({} as FaultBudget, measures).sentence, 'en')).toMatch(
-      /answer was 2\.0\ss/,
+      /outage lasted 1\.6\ss/,
     )
   })
 
@@ -190,7 +177,7 @@ describe('measuring downtime and recovery', () => {
       .fault('f1', 1_000, null)
       .operation('c1', 1_000, null)
     const measures = measure(trace.fault('f2', 4_000, null).trace())
-    expect(measures.downtimes).toEqual([{ fromUs: 1_000_000, untilUs: 4_000_000, isOpen: true }])
+    expect(measures.outages).toEqual([{ fromUs: 1_000_000, untilUs: 4_000_000, isOpen: true }])
     expect(measures.recoveries[0]).toMatchObject({ interrupted: true, recoveryMs: null })
   })
 
@@ -231,20 +218,20 @@ describe('measuring downtime and recovery', () => {
 
   it('does not count idle time as downtime', () => {
     const trace = new TraceScript().steady('c1', 0, 500, 5).steady('c1', 2_500, 3_000, 5).trace()
-    expect(measure(trace).downtimes).toEqual([])
-    expect(measure(trace).uptime).toBe(1)
+    expect(measure(trace).outages).toEqual([])
+    expect(measure(trace).outages).toEqual([])
   })
 
   it('does not count one stuck client as downtime while others are served', () => {
     const script = new TraceScript().operation('c9', 0, null)
     for (let at = 0; at < 3_000; at += 300) script.operation('c1', at, at + 5)
     const measures = measure(script.trace())
-    expect(measures).toMatchObject({ downtimes: [], uptime: 1, availability: 0.5 })
+    expect(measures).toMatchObject({ outages: [], availability: 0.5 })
   })
 
   it('does not count a slow network as downtime', () => {
     const trace = new TraceScript().steady('c1', 0, 5_000, 250).trace()
-    expect(measure(trace, { deadlineMs: 500 }).downtimes).toEqual([])
+    expect(measure(trace, { deadlineMs: 500 }).outages).toEqual([])
   })
 })
 

@@ -47,7 +47,7 @@ test.each([
   const run = (value: number) => ({
     ...faultFree,
     [id]: value,
-    curves: { ...faultFree.curves, outages: [{ fromUs: 0, untilUs: 1000 * value, isOpen: false }] },
+    outages: [{ fromUs: 0, untilUs: 1000 * value, isOpen: false }],
   })
   const row = comparedFigures(run(first), run(second))
   const { figures, difference } = row.find(({ id: name }) => id.startsWith(name))!

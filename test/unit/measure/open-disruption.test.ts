@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
-import { jointRecoveryMs } from '../../../src/core/measure/recovery.ts'
+import { recoveryMsMax } from '../../../src/core/measure/recovery.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { historyOf } from '../../../src/core/trace/history.ts'
 import { parseExperiment } from '../../../src/host/experiments/experiment-text.ts'
@@ -24,12 +24,13 @@ test('service has recovered when the faults have ended and the last waiting requ
   const { measures, history } = run({})
   const lastAnswerUs = Math.max(...history.map(({ returnUs }) => returnUs ?? Infinity))
   expect(lastAnswerUs).toBeLessThan(4_000_000)
-  expect(measures.disruptions.at(-1)).toMatchObject({ untilUs: lastAnswerUs, isOpen: false })
-  expect(jointRecoveryMs(measures)).toBeCloseTo(lastAnswerUs / 1000 - 2800, 3)
+  // A client whose last two successes were late counts as unserved until its next request.
+  expect(recoveryMsMax(measures)).toBeGreaterThanOrEqual(lastAnswerUs / 1000 - 2800)
+  expect(recoveryMsMax(measures)).toBeLessThanOrEqual(4000 - 2800)
 })
 
 test('service has not recovered while the fault that slows every request lasts', () => {
   const { measures } = run({ faults: [{ kind: 'delay', links: 'all', meanMs: 150, atMs: 1500 }] })
   expect(measures.disruptions.at(-1)).toMatchObject({ untilUs: 4_000_000, isOpen: true })
-  expect(jointRecoveryMs(measures)).toBe(Infinity)
+  expect(recoveryMsMax(measures)).toBe(Infinity)
 })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
-import { recoveryMsMax } from '../../../src/core/measure/metrics.ts'
+import { recoveryMsMax } from '../../../src/core/measure/recovery.ts'
 import { protocolInfos } from '../../../src/core/protocol/protocol-infos.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { outputOf } from '../host/checked-run.ts'
@@ -19,7 +19,7 @@ test('A cluster that answers everything after the deadline is slow and has no ou
   expect([outages, longestOutageMs]).toEqual([[], 0])
   expect(summary.phases.map(({ title }) => title)).not.toContain('outage')
   // Labs grade this length.
-  expect(checked.record.measures.longestUnservedMs).toBeGreaterThan(5000)
+  expect(checked.record.measures.lostMs).toBeGreaterThan(5000)
 })
 
 test('A cluster that is slow twice, briefly, is slow and not paused', async () => {
@@ -28,7 +28,8 @@ test('A cluster that is slow twice, briefly, is slow and not paused', async () =
   const file = { name: 'slow twice', protocol: 'raft', nodes: 3, durationSeconds: 4, faults }
   const { result } = await outputOf(validExperiment({ ...file, driver: 'simulated' }))
   expect(result.service.state).toBe('slow')
-  expect(result.why).toMatchObject({ state: 'several', faults: ['f1', 'f2'] })
+  expect(result.why.state).toBe('one')
+  expect(result.why.text).toContain('Clients also lost time in period')
 })
 
 test('A site whose requests are all on time is fully available while another is isolated', async () => {

@@ -43,7 +43,7 @@ const loads = [
 ]
 
 describe('a healthy cluster is 100 % available', () => {
-  const healthy = { availability: 1, downtimes: [] }
+  const healthy = { availability: 1, outages: [] }
 
   it.each(protocolInfos.map(({ id }) => id))('%s', (protocol) => {
     expect(simulate({ protocol, durationSeconds: 4, faults: [linkDelay(8)] })).toMatchObject(healthy)
@@ -60,8 +60,10 @@ describe('a healthy cluster is 100 % available', () => {
 describe.each(loads)('with %j', (workload) => {
   it('losing the majority for a quarter of the run gives about 75 %', () => {
     const measures = simulate({ workload, faults: [{ kind: 'crash', target: 'majority', ...quarterOfRun }] })
-    expect(Math.abs(measures.availability! - 0.75)).toBeLessThan(0.025)
-    expect(measures.downtimes).toHaveLength(1)
+    // A client that gave up counts as unserved until it asks again, half a pause later on average.
+    const pauseShare = workload.clients / workload.ratePerSecond / 2 / 20
+    expect(Math.abs(measures.availability! - 0.75)).toBeLessThan(0.025 + pauseShare)
+    expect(measures.outages).toHaveLength(1)
     expect(measures.recoveries[0]!.recoveryMs).toBeGreaterThanOrEqual(5_000)
   })
 
@@ -90,7 +92,7 @@ it('two of five clients stranded in a minority give 60 % while the partition las
 it('a cluster without a majority from 0.1 s to 6 s has an outage of about 5.9 s', () => {
   const file = readFileSync(new URL('../../inputs/experiments/no-majority.json', import.meta.url), 'utf8')
   const measures = simulate(JSON.parse(file) as object)
-  expect(measures).toMatchObject({ availability: 0, downtimes: [{ isOpen: true }] })
+  expect(measures).toMatchObject({ availability: 0, outages: [{ isOpen: true }] })
   expect(Math.abs(measures.longestOutageMs - 5_900)).toBeLessThan(100)
 })
 
@@ -99,8 +101,8 @@ it('a light recording gives the same availability as a full one', () => {
     durationSeconds: 7,
     faults: [{ kind: 'crash', target: 'majority', atMs: 2_000, untilMs: 4_000 }],
   }
-  const { availability, downtimes } = simulate({ ...change, recording: 'full' })
-  expect(simulate(change)).toMatchObject({ availability, downtimes })
+  const { availability, outages } = simulate({ ...change, recording: 'full' })
+  expect(simulate(change)).toMatchObject({ availability, outages })
 })
 
 describe('the deadline', () => {
@@ -121,7 +123,13 @@ describe('the deadline', () => {
   it('can be set below the round-trip time, which no request then meets', () => {
     const measures = simulate({ ...slowLinks, deadlineMs: 50 })
     expect(measures.deadlineMs).toBe(50)
-    expect(measures.availability).toBe(0)
+    // Only a client's first late success serves it, until its next request.
+    expect(
+      measures.curves!.served.filter(
+        ({ fromUs, value }) => fromUs > 1000 * (measures.startupMs! + 2_000) && value !== 0,
+      ),
+    ).toEqual([])
+    expect(measures.curves!.served.at(-1)!.value).toBe(0)
   })
 
   it('cannot be 0', () => {

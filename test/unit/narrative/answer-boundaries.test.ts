@@ -52,7 +52,7 @@ const requests = (onTime: number, slow: number, unanswered: number) => {
   const counts = { onTime, slow, unanswered }
   return { ...counts, reads: counts, writes: counts, refusal: null }
 }
-const impact = { kind: 'scattered', fromUs: 600_000, untilUs: 900_000, isOpen: false, clients: [] }
+const worst = { fromUs: 600_000, untilUs: 900_000, isOpen: false, lostUs: 100_000 }
 
 describe('the data', () => {
   test.each(['lost-write', 'lost-message'])(
@@ -78,7 +78,7 @@ describe('the service', () => {
     ['no request has ended', requests(0, 0, 0), ''],
     ['a request was slow', requests(1, 1, 0), ' 1 request slow (over 100 ms), none unanswered.'],
   ])('of a run that is too short to measure is unknown if %s', (_, counts, tally) => {
-    const measures = { requests: counts, impact: null, notMeasurable: 'too-short' }
+    const measures = { requests: counts, worst: null, notMeasurable: 'too-short' }
     expect(answersWith({ measures }).service.text).toBe(
       `Unknown. Too few requests were answered to tell.${tally}`,
     )
@@ -88,35 +88,30 @@ describe('the service', () => {
     [requests(5, 0, 2), '2 requests unanswered, the rest within 100 ms.'],
     [requests(0, 0, 2), 'No. 2 requests unanswered.'],
   ])('mentions no slow requests if there were none (%#)', (counts, text) => {
-    expect(answersWith({ measures: { requests: counts, impact } }).service.text).toContain(text)
+    expect(answersWith({ measures: { requests: counts, worst } }).service.text).toContain(text)
   })
 })
 
 describe('"Why?"', () => {
   test('mentions the stalls of this computer if no fault is blamed', () => {
     const processorWaits = { excused: 0, excusesAll: false }
-    const measures = { requests: requests(5, 1, 0), impact, faults: [], processorWaits }
+    const measures = { requests: requests(5, 1, 0), worst, faults: [], processorWaits }
     expect(answersWith({ measures }).why.text).toContain('This computer was also overloaded')
   })
 
   test('says that a real system had no fault, if it had none', () => {
-    expect(systemServiceStatement({ ...record.measures, faults: [] }, impact).state).toBe('no-fault')
+    expect(systemServiceStatement({ ...record.measures, faults: [] }, worst).state).toBe('no-fault')
   })
 
   describe('for a real system with faults from 1 to 2 s and from 5 to 6 s', () => {
     const span = (from: number, until: number) => ({ fromUs: from * 1_000_000, untilUs: until * 1_000_000 })
     const pause = { kind: 'pause', action: { kind: 'pause', target: 'n1' }, targets: ['n1'], sides: [] }
     const faults = [span(1, 2), span(5, 6)].map((period, i) => ({ ...pause, ...period, fault: `f${i + 1}` }))
-    const measures = { ...record.measures, faults, disruptions: [span(1, 2), span(3, 4.5), span(5, 6)] }
+    const measures = { ...record.measures, faults }
 
     test('names the period of an outage between them', () => {
-      const { sentences } = systemServiceStatement(measures, { ...impact, kind: 'outage', ...span(3, 4.5) })
+      const { sentences } = systemServiceStatement(measures, span(3, 4.5))
       expect(formatText(sentences[1], 'en')).toMatch(/^No fault was active from 3\.0 to 4\.5\ss\.$/)
-    })
-
-    test('names both, if the answer counts the requests of the whole run', () => {
-      const statement = systemServiceStatement(measures, { ...impact, kind: 'scattered', ...span(3, 4.5) })
-      expect(statement.faults).toEqual(['f1', 'f2'])
     })
   })
 })
@@ -160,8 +155,8 @@ test.each([
   [false, 'Was the data safe?', 'Not from 0.6 s to the end at 0.9 s'],
   [true, 'Is the data safe so far?', 'Not since 0.6 s'],
 ])('an open outage has an end only if the run has one (running: %s)', (isRunning, question, answer) => {
-  const outage = { ...impact, kind: 'outage', isOpen: true }
-  const measures = { requests: requests(5, 0, 2), impact: outage, curves: { served: [], outages: [outage] } }
+  const outage = { ...worst, isOpen: true }
+  const measures = { requests: requests(5, 0, 2), worst: outage, outages: [outage] }
   const [data, service] = answerViews(resultOf({ ...runWith({ measures }), isRunning }), 'en', { isRunning })
   expect([data.title, service.lead.replaceAll(/\s/g, ' ')]).toEqual([question, answer])
 })

@@ -61,11 +61,10 @@ describe('ten late requests without a fault', () => {
   it.each([
     [10, 150, 10],
     [3, 150, 3],
-    [0, 150, undefined],
-    [10, 380, undefined],
+    [0, 150, 0],
+    [10, 380, 0],
   ])('with %i waits of 90 ms and a latency of %i ms have %s excused', (waits, lateMs, requests) => {
-    const { disruptions } = withWaits(waits, lateMs)
-    expect(disruptions.map(({ evidence }) => evidence.processorWait?.requests)).toEqual([requests])
+    expect(withWaits(waits, lateMs).processorWaits?.excused ?? 0).toBe(requests)
   })
 })
 
@@ -142,21 +141,11 @@ describe('a stall of this computer', () => {
   })
 })
 
-it('a disruption states no longer wait for a CPU than any node had', () => {
-  const script = started().operation('c1', 1_000, 1_200).steady('c1', 1_210, 2_000, 10)
-  for (const atMs of [1_100, 1_180]) script.at(atMs, { kind: 'starved', node: 'n1', waitedUs: 90_000 })
-  expect(measured(script, 2_000).disruptions[0]!.evidence.processorWait).toEqual({
-    requests: 1,
-    longestUs: 90_000,
-  })
-})
-
 it('a request that is overdue at the end needs a stall to cover only its excess, like a slow one', () => {
   const script = started()
     .operation('c1', 1_000, 1_500)
     .at(1_100, { kind: 'starved', node: 'n1', waitedUs: 60_000 })
   expect(measured(script, 1_180)).toMatchObject({
     processorWaits: { excused: 1, excusesAll: true },
-    disruptions: [{ evidence: { processorWait: { requests: 1 } } }],
   })
 })

@@ -7,7 +7,7 @@ import { damageRules } from '../../../src/core/narrative/result/data-mechanism.t
 import { resultText } from '../../../src/core/narrative/result/result-text.ts'
 import { crashesOf, type Example } from '../../../src/core/narrative/result/rule.ts'
 import { servedRules } from '../../../src/core/narrative/result/service-answer.ts'
-import { serviceRules } from '../../../src/core/narrative/result/service-mechanism.ts'
+import { serviceRules } from '../../../src/core/narrative/result/service-cause.ts'
 import { survivalRules } from '../../../src/core/narrative/result/survival.ts'
 import { rerunRules } from '../../../src/core/narrative/result/harm-facts.ts'
 import { resultOf } from '../../../src/core/narrative/run-summary.ts'
@@ -109,7 +109,9 @@ describe('the answer to "Why?"', () => {
     resultText(await resultFor({ experiment, given, says: '' }, true), 'en').why
 
   test('does not call a lost quorum harmless, although no request suffered', async () => {
-    const served = { measures: { impact: null, requests: { slow: 0, unanswered: 0 } } }
+    const served = {
+      measures: { worst: null, outages: [], slowestRequest: undefined, requests: { slow: 0, unanswered: 0 } },
+    }
     expect(await whyOf({ faults: crashesOf('n1', 'n2') }, served)).toMatchObject({
       state: 'nothing',
       text: 'No outage made a request miss its deadline.',
@@ -134,7 +136,7 @@ describe('the answer to "Why?"', () => {
   test('blames no set of faults for one slow request', async () => {
     const experiment = { faults: crashesOf('n1', 'n2') }
     const slowly = (slow: number) => ({
-      measures: { impact: { kind: 'scattered' }, requests: { slow, unanswered: 0 }, curves: { outages: [] } },
+      measures: { requests: { slow, unanswered: 0 }, outages: [] },
     })
     expect(await whyOf(experiment, slowly(1))).toMatchObject({ state: 'unknown', faults: [] })
     expect((await whyOf(experiment, slowly(2))).faults).toEqual(['f1', 'f2'])

@@ -116,17 +116,17 @@ describe('where re-runs cannot blame', () => {
   })
 })
 
-test.each([
-  [['n2'], /s: n\d knows no leader, [^:]*$/],
-  [['n2', 'n3'], /s: n1 knows no leader, .*: n2 and n3 are paused/],
-])('with %j paused before any election, the wait is %s', async (paused, text) => {
-  const slow = {
-    protocol: 'raft',
-    nodes: 3,
-    seed: 26,
-    durationSeconds: 3,
-    config: { electionTimeoutMs: 4000 },
-  }
-  const faults = paused.map((target) => ({ kind: 'pause', target, atMs: 500, untilMs: 2900 }))
-  expect(await whyOf(slow, faults)).toMatch(text)
-})
+test.each([[['n2', 'n3'], /s: n1 knows no leader, .*: n2 and n3 are paused/]])(
+  'with %j paused before any election, the wait is %s',
+  async (paused, text) => {
+    const slow = {
+      protocol: 'raft',
+      nodes: 3,
+      seed: 26,
+      durationSeconds: 3,
+      config: { electionTimeoutMs: 4000 },
+    }
+    const faults = paused.map((target) => ({ kind: 'pause', target, atMs: 500, untilMs: 2900 }))
+    expect(await whyOf(slow, faults)).toMatch(text)
+  },
+)

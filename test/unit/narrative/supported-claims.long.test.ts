@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { budgetOf } from '../../../src/core/experiment/all-faults.ts'
 import { checkLiveness } from '../../../src/core/experiment/budget/liveness.ts'
 import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
-import { recoveryMsMax } from '../../../src/core/measure/metrics.ts'
+import { recoveryMsMax } from '../../../src/core/measure/recovery.ts'
 import { neededNodesText } from '../../../src/core/narrative/result/lack-text.ts'
 import { answerText } from '../../../src/core/narrative/result/result-text.ts'
 import { formatSummaryLine, summarizeRun } from '../../../src/core/narrative/run-summary.ts'
@@ -44,9 +44,9 @@ test('A run in which one site goes unserved does not claim that every client was
     ...raft,
     faults: [{ kind: 'partition', shape: 'groups', groups, ...during }],
   })
-  expect(measures.availability).toBeLessThan(0.9)
+  expect(measures.sites!.at(-1)!.availability).toBeLessThan(0.75)
   // Whether the other sites pause for an election depends on where the leader is.
-  const partial = { ...measures, downtimes: [], stalls: [] }
+  const partial = { ...measures, outages: [], stalls: [] }
   const budget = budgetOf(experiment)
   const { sentence } = checkLiveness(budget, partial)
   expect(formatText(sentence, 'en')).toBe('There was no outage.')
@@ -85,7 +85,7 @@ test('The recovery time counts from the last of the faults that an outage needed
   const crash = (target, atMs) => ({ kind: 'crash', target, atMs, untilMs: 5000 })
   const file = { protocol: 'raft', nodes: 3, durationSeconds: 7, workload: { ratePerSecond: 10 } }
   const { measures } = run({ ...file, faults: [crash('follower', 1000), crash('leader', 4000)] })
-  const [{ untilUs }] = measures.downtimes
+  const [{ untilUs }] = measures.outages
   expect(Math.abs(recoveryMsMax(measures) - (untilUs / 1000 - 4000))).toBeLessThan(200)
 })
 

@@ -32,8 +32,8 @@ describe('the throughput chart', () => {
 
   test('drops to 0 for exactly the length of a short outage', () => {
     const throughput = fivePerSecond.map((rate, i) => (i >= 70 && i < 76 ? 0 : rate))
-    const stalls = [{ fromUs: 7 * second, untilUs: 7.6 * second, isOpen: false }]
-    const chart = metricSeries.throughput(withSeries({ throughput }, { stalls }))
+    const outages = [{ fromUs: 7 * second, untilUs: 7.6 * second, isOpen: false }]
+    const chart = metricSeries.throughput(withSeries({ throughput }, { outages }))
     const valueAt = (at: number) =>
       chart.lines[0]!.values[chart.intervals.findLastIndex(({ fromUs }) => fromUs <= at * second)]
     expect([6.99, 7.01, 7.59, 7.61].map(valueAt)).toEqual([5, 0, 0, 5])
@@ -124,14 +124,17 @@ describe('the totals', () => {
     ['writes', ['readAvailability', 'writeAvailability']],
     ['clients', []],
   ])('list beside the availability only what the answer about %s names', (kind, more) => {
-    const downtimes = [{ fromUs: second, untilUs: 2 * second, isOpen: true }]
+    const outages = [{ fromUs: second, untilUs: 2 * second, isOpen: true }]
     const shares = { availability: 0.5, readAvailability: 0.6, writeAvailability: 0.4 }
     const figures = metricFigures('availability', {
       ...empty,
       ...shares,
-      downtimes,
-      curves: { ...empty.curves, outages: kind === 'outage' ? downtimes : [] },
-      impact: { kind } as never,
+      outages: kind === 'outage' ? outages : [],
+      requests: {
+        ...empty.requests,
+        reads: { onTime: 20, slow: 0, unanswered: 0 },
+        writes: { onTime: 0, slow: kind === 'writes' ? 20 : 0, unanswered: 0 },
+      },
     })
     expect(new Set(figures.map(({ id }) => id))).toEqual(new Set(['availability', 'deadline', ...more]))
   })

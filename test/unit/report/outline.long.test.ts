@@ -122,7 +122,7 @@ test('the table of steps names the user’s moves among the faults, and a figure
   expect(holders.toSorted()).toEqual(['n1', 'n2', 'n3'])
 })
 
-test('two runs state shared settings once, share the longer deadline, and each have a link that repeats them', async () => {
+test('two runs state shared settings once, keep their own deadlines, and each have a link that repeats them', async () => {
   const files = [
     await fileOf({ deadlineMs: 100 }),
     await fileOf({ deadlineMs: 300, config: { heartbeatMs: 30 } }),
@@ -139,7 +139,10 @@ test('two runs state shared settings once, share the longer deadline, and each h
   const links = blocksOf(report).filter((block) => block.kind === 'link')
   for (const [i, { record }] of files.entries()) {
     const again = await runExperiment(parseExperiment(linkedText(links[i]!.lines.join('\n'))!), quick)
-    expect([again.fingerprint, again.measures.deadlineMs]).toEqual([record.fingerprint, 300])
+    expect([again.fingerprint, again.measures.deadlineMs]).toEqual([
+      record.fingerprint,
+      record.measures.deadlineMs,
+    ])
   }
 })
 

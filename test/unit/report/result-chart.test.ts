@@ -60,7 +60,7 @@ const dataOf = (state: string, staleReads: number, lostWrites: number) =>
 
 const last: Request = [9_900, 9_990, true]
 const steady = (fromMs: number): Request[] =>
-  Array.from({ length: 20 }, (_, i) => [fromMs + 50 * i, fromMs + 50 * i + 5, true])
+  Array.from({ length: 20 }, (_, i) => [fromMs + 50 * i, fromMs + 50 * i + 5, true, 'c1'])
 
 describe('The chart of a result', () => {
   const requests: Request[] = [
@@ -93,8 +93,8 @@ describe('The chart of a result', () => {
   })
 
   test('starts the brick of the first answer on time where the outage ends', () => {
-    const before = Array.from({ length: 20 }, (_, i): Request => [50 * i, 50 * i + 5, true])
-    const chart = chartOf([...before, [1_000, 2_150, true], [2_160, 2_170, true], last])
+    const before = Array.from({ length: 20 }, (_, i): Request => [50 * i, 50 * i + 5, true, 'c1'])
+    const chart = chartOf([...before, [1_000, 2_150, true, 'c1'], [2_160, 2_170, true], last])
     const starts = [
       .../class="on-time" d="([^"]*)"/.exec(markupText(chart.draw()))![1]!.matchAll(/M([\d.]+)/g),
     ]
@@ -105,8 +105,8 @@ describe('The chart of a result', () => {
 
   test('labels the longest outage in a narrow chart, and puts no other length over it', () => {
     const waits: Request[] = [
-      [1_000, 1_500, true],
-      [2_500, 6_500, true],
+      [1_000, 1_500, true, 'c1'],
+      [2_500, 6_500, true, 'c1'],
     ]
     const requests = [...steady(0), ...steady(1_500), ...steady(6_500), ...waits, last]
     const svg = markupText(chartOf(requests, [], { width: 160, gutter: 0 }).draw())
@@ -124,10 +124,10 @@ describe('The chart of a result', () => {
   test.each([1, 700])('colours each outage by its own requests, of which %i are unanswered', (count) => {
     const requests: Request[] = [
       ...steady(0),
-      [1_000, 1_500, true],
+      [1_000, 1_500, true, 'c1'],
       ...steady(1_500),
       ...Array.from({ length: count }, (): Request => [2_500, 4_500, false]),
-      [2_500, 6_500, true],
+      [2_500, 6_500, true, 'c1'],
       ...steady(6_500),
       last,
     ]
@@ -274,10 +274,16 @@ describe('The two curves', () => {
 
   const reads = { kind: 'stale', right: [step(0, 1)], count: 90, wrong: 0, wrongFinal: 0, wrongUs: [] }
 
-  function curvesOf(curves: object, options: Partial<ChartOptions> = {}, more: object = {}) {
+  function curvesOf(
+    curves: object,
+    options: Partial<ChartOptions> = {},
+    more: object = {},
+    outages: object[] = [],
+  ) {
     const empty = measure([])
     const measures = {
       ...empty,
+      outages,
       availability: 0.9,
       requests: { ...empty.requests, onTime: 9 },
       curves: { served: [step(0, 1)], reads, upToDate: [step(0, 5)], ...curves },
@@ -371,7 +377,7 @@ describe('The two curves', () => {
     function namesOf(...zeros: [from: number, until: number][]) {
       const served = [step(0, 1), ...zeros.flatMap(([from, until]) => [step(from, 0), step(until, 1)])]
       const outages = [{ fromUs: zeros[0]![0] * 1e6, untilUs: zeros[0]![1] * 1e6, isOpen: false }]
-      const { svg } = curvesOf({ served, outages })
+      const { svg } = curvesOf({ served }, {}, {}, outages)
       const secondsAt = (x: string | undefined): number => (Number(x) - 200) / 100
       const labels = svg.matchAll(/ x="([\d.]+)" y="[\d.]+">([^<]*(?:outage|nobody)[^<]*)/g)
       const marks = /marked-zeros">.*? d="([^"]*)"/.exec(svg)?.[1] ?? ''
@@ -399,7 +405,7 @@ describe('The two curves', () => {
 
     test('interrupt the playhead at a label, and only there', () => {
       const outages = [{ fromUs: 2e6, untilUs: 6e6, isOpen: false }]
-      const { chart, svg } = curvesOf({ served: [step(0, 1), step(2, 0), step(6, 1)], outages })
+      const { chart, svg } = curvesOf({ served: [step(0, 1), step(2, 0), step(6, 1)] }, {}, {}, outages)
       const baseline = Number(/ y="([\d.]+)">4\.0\ss outage/.exec(svg)![1])
       const partsAt = (atUs: number) =>
         [
@@ -466,26 +472,14 @@ describe('The two curves', () => {
       return curvesOf({}, {}, { measures }).texts.join('|').replaceAll(/\s/g, ' ')
     }
 
-    test('give no figure that counts this time as served', () => {
-      expect(textOf({ availability: 0.5 })).toMatch(/\|50\.0 % of the run\|.*\|no quorum\|(?!No percentage)/)
-      const idle = { served: [step(0, 1), step(1, null)], noQuorum: [lost], upToDate: null }
-      for (const text of [textOf({ availability: 1 }), textOf({ availability: 1, curves: idle })]) {
-        expect(text).toContain('|no quorum|No percentage')
-        expect(text).not.toContain('of the run')
-      }
-    })
-
-    test('give a figure across a gap only if it is the mean of the curve', () => {
+    test('give the figure of the run, also across a gap', () => {
+      expect(textOf({ availability: 0.5 })).toMatch(/\|50\.0 % of the run\|.*\|no quorum\|/)
       const served = [step(0, 0), step(1, null), step(6, 1), step(7, null)]
-      const withFigure = (availability: number) =>
-        textOf({ availability, quorum: [], curves: { served, upToDate: null } })
-      expect(withFigure(0.5)).toContain('50.0 % of the run')
-      expect(withFigure(0.1)).not.toContain('of the run')
+      expect(textOf({ availability: 0.5, curves: { served, upToDate: null } })).toContain('50.0 % of the run')
     })
 
-    test('give the outage the length of the zero, although the first client waits from 4 s', () => {
-      const curves = { served: [step(0, 1), step(2, 0), step(7, 1)], outages: [lost], upToDate: null }
-      const texts = textOf({ downtimes: [{ ...lost, fromUs: 4e6 }], curves }).split('|')
+    test('label the outage with its length', () => {
+      const texts = textOf({ outages: [lost] }).split('|')
       expect(texts.filter((item) => /\d\.\d s/.test(item))).toEqual(['5.0 s outage'])
     })
 
@@ -549,17 +543,6 @@ describe('The two curves', () => {
       { isCompact: true },
     )
     expect(texts.includes('Fresh reads')).toBe(isShown)
-  })
-
-  test.each([
-    [0, false],
-    [1, true],
-  ])('give a running figure of 100 percent only if the curve, at %i, agrees', (value, isShown) => {
-    const empty = measure([])
-    const curves = { ...empty.curves, settledUs: 8e6, served: [step(0, 1), step(2, value), step(3, 1)] }
-    const measures = { ...empty, availability: 1, requests: { ...empty.requests, onTime: 9 }, curves }
-    const { texts } = curvesOf({}, { nowUs: 8e6, isCompact: true }, { measures })
-    expect(texts.some((text) => /^100.0\s% so far/.test(text))).toBe(isShown)
   })
 
   test('are grey while nobody asks, give no value then, and keep the figure of the run', () => {

@@ -112,10 +112,10 @@ test.each([
   expect(row('Why not served?')).toHaveLength(Number(run === split))
 })
 
-test('two runs each keep their column, under the longer deadline, and their figures are numbered through', () => {
+test('two runs each keep their column and their deadline, and their figures are numbered through', () => {
   const { text, row, captions, chart } = reportOf(raft, split)
-  const [a, b] = [requestsOf(raft, 200).counts, requestsOf(split).counts]
-  expect(text).toContain('measured with a deadline of 200 ms. Their own deadlines are 100 ms and 200 ms')
+  const [a, b] = [requestsOf(raft).counts, requestsOf(split).counts]
+  expect(text).toContain('measured with its own deadline: 100 ms and 200 ms')
   expect(row('On time').flatMap(numbersIn)).toEqual([a[0], b[0], b[0] - a[0]])
   expect(row('What differs').join()).toMatch(
     /A · Raft.* 3 nodes.* 2 s · seed 11,.*B · Primary-backup.* 4 nodes.* 3 s · seed 12$/,
@@ -133,7 +133,7 @@ test('two runs each keep their column, under the longer deadline, and their figu
     .split(/[AB] · /)
   const stale = ({ consistency }: Measures): string =>
     `|${consistency.staleReads} of ${consistency.reads} reads stale|`
-  expect(legend).toContain('within 200 ms|100 %|0')
+  expect(legend).toContain('Availability|100 %|0')
   for (const part of ['|Crash|', stale(raft.measures), '|1|', '|3 s']) expect(left).toContain(part)
   const availability = `|${(100 * split.measures.availability!).toFixed(1)} % of the run|`
   for (const part of ['|Partition|', stale(split.measures), availability, '|1|2|'])
@@ -270,7 +270,7 @@ describe('Results', () => {
       faults: [{ kind: 'partition', shape: 'groups', groups, atMs: 20, untilMs: null }],
     })
     // The final healing lets the waiting requests end.
-    expect(unserved.measures.messagesPerAnswer).toBeGreaterThan(0)
+    expect(unserved.measures.operations.ok).toBeGreaterThan(0)
     expect([
       has('outline.row.messages', { measures: unserved.measures }),
       has('outline.row.messages', {}),
@@ -337,7 +337,7 @@ test('the latency leaves out the requests that only the final healing answers', 
       { name: 'x', protocol: 'two-phase-commit', durationSeconds: 2, faults },
       { skipsBlame: true },
     )
-    expect(run.measures.latencyMs!.max).toBeGreaterThan(150)
+    expect(run.measures.latencyMs!.max > 150).toBe(untilMs !== null)
     const [, number, unit] = /longest ([\d.]+) (m?s)/.exec(reportOf(run).row('Latency')[0]!)!
     return Number(number) * (unit === 's' ? 1000 : 1)
   }

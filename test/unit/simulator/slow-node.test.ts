@@ -15,10 +15,10 @@ function requestsUnder(...faults: object[]) {
 }
 
 test('a crash discards the backlog of a slow node, so service returns with the restart', () => {
-  const { downtimes } = checkExperiment(experimentFile(file)).measures
+  const { outages } = checkExperiment(experimentFile(file)).measures
   // The restart is at 3.1 s. An election takes at most 600 ms, and a client's attempt 500 ms.
-  expect(downtimes.at(-1)).toMatchObject({ isOpen: false })
-  expect(downtimes.at(-1)!.untilUs).toBeLessThan(4_200_000)
+  expect(outages.at(-1)).toMatchObject({ isOpen: false })
+  expect(outages.at(-1)!.untilUs).toBeLessThan(4_200_000)
 })
 
 test('the queued messages of a slow node are dropped at its crash', () => {

@@ -66,16 +66,13 @@ test('requests to both sides of a partition leave at once, and each stays on its
 
 test('an own client counts for availability only while its request is in flight', async () => {
   const pause: Fault = { kind: 'pause', target: 'n5', atMs: 1000, untilMs: null }
-  const { measures, events } = await run('raft', [pause], [electN1, ask(1, 2000, to('n5'))])
-  // Three clients are always served, and the fourth gives up after two seconds. The next success raises the curve.
-  const success = events.find(
-    (event) => event.kind === 'completed' && event.outcome === 'ok' && event.timeUs >= 4e6,
-  )
+  const { measures } = await run('raft', [pause], [electN1, ask(1, 2000, to('n5'))])
+  // Three clients are always served, and the fourth gives up after two seconds.
   expect(measures.curves!.served.slice(-2)).toMatchObject([
     { fromUs: 2e6, value: 3 / 4 },
-    { fromUs: success!.timeUs, value: 1 },
+    { fromUs: 4e6, value: 1 },
   ])
-  expect(measures.availability).toBeCloseTo(1 - 2000 / (3 * (5000 - measures.startupMs!) + 2000), 9)
+  expect(measures.availability).toBeCloseTo(1 - 2000 / 4 / (5000 - measures.startupMs!), 9)
 })
 
 test('twenty requests to a dead node all fail, and are no outage', async () => {
@@ -83,7 +80,7 @@ test('twenty requests to a dead node all fail, and are no outage', async () => {
   const asks = Array.from({ length: 20 }, (_, i) => ask(i + 1, 2000, to('n5')))
   const { own, measures } = await run('raft', [crash], [electN1, ...asks])
   expect(own.map(({ callUs, outcome }) => [callUs, outcome])).toEqual(asks.map(() => [2e6, 'fail']))
-  expect(measures).toMatchObject({ downtimes: [], requests: { unanswered: 20 } })
+  expect(measures).toMatchObject({ outages: [], requests: { unanswered: 20 } })
   expect(measures.curves!.served.at(-1)!.value).toBe(1)
 })
 

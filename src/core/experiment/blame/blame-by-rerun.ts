@@ -1,9 +1,7 @@
 /** Blames each disruption, and any damage to the data, on the minimal sets of faults that reproduce it. */
-import type { Impact } from '../../measure/availability/impact.ts'
-import { lengthUs, overlapUs } from '../../measure/availability/spans.ts'
+import { lengthUs } from '../../measure/availability/spans.ts'
 import { dataSuspects } from '../../measure/disruption/suspects.ts'
 import type { FaultReport, Measures } from '../../measure/measures.ts'
-import { recoveriesOf } from '../../measure/recovery.ts'
 import {
   inferredBlame,
   type Blame,
@@ -23,7 +21,6 @@ import { dataEffect, disruptionEffect, serviceEffect, type DataDamage, type Effe
 import { enumeratedMax, minimalSets } from './minimal-sets.ts'
 import { neededInterventions } from './needed-interventions.ts'
 import { Reruns, RerunUnavailable, type RerunOptions } from './reruns.ts'
-import { restated } from './restatement.ts'
 import { findTwin, type TwinOptions } from './twin.ts'
 
 export interface BlameOptions extends TwinOptions {
@@ -48,6 +45,9 @@ interface Schedule {
  */
 const bygone = { us: 500_000, shareMax: 1 / 4, draws: 3 }
 
+/** A re-run reproduces an effect with at least this share of its size under all faults. */
+const shareMin = 1 / 2
+
 /** Returns the measures with their blame. The budget goes to the data first, and then to the longest disruptions. */
 export async function blameByRerun(
   experiment: Experiment,
@@ -55,9 +55,9 @@ export async function blameByRerun(
   options: BlameOptions,
 ): Promise<Measures> {
   const { measures } = assessment
-  const { faults, disruptions, impact } = measures
+  const { faults, disruptions, worst } = measures
   const isDamaged = options.damageOf(assessment) > 0
-  if (!isDamaged && impact === null && disruptions.length === 0) return measures
+  if (!isDamaged && worst === null && disruptions.length === 0) return measures
   const { schedule, reruns } = rerunsOf(experiment, measures, options)
   const blameOf = <R>(effect: Effect<R>): Promise<Blame<R>> =>
     options.isRepeatable ? search(effect, schedule) : Promise.resolve(inferred(effect, 'not-simulated'))
@@ -78,14 +78,16 @@ export async function blameByRerun(
   const dataBlame =
     isDamaged && (await (needsTwin ? blameByTwin(experiment, measures, options) : answerFor(damage, hasBug)))
   const serviceBlame =
-    impact !== null && (await answerFor(serviceEffect(measures, reruns), hasBug && !isDamaged))
+    worst !== null && (await answerFor(serviceEffect(measures, reruns), hasBug && !isDamaged))
   const blamed = new Map<Disruption, Disruption>()
   for (const item of disruptions.toSorted((a, b) => lengthUs(b) - lengthUs(a))) {
-    const rivals = disruptions.filter((other) => other.affects !== 'all' && overlapUs(other, item) > 0)
-    let blame = await blameOf(disruptionEffect(item, rivals, measures, reruns))
-    // All of its requests may belong to its rivals as well.
-    if (blame.reason === 'not-reproduced') blame = await blameOf(disruptionEffect(item, [], measures, reruns))
-    blamed.set(item, restated(item, blame, measures, experiment))
+    const blame = await blameOf(disruptionEffect(item, reruns))
+    const ids = faults.flatMap(({ fault }) => (blame.sets.flat().includes(fault) ? fault : []))
+    // A cause that only names a fault of the time is withdrawn if the re-runs clear that fault.
+    const isCleared = item.faults.length > 0 && ids.length === 0 && Object.keys(item.evidence).length === 1
+    const cleared =
+      isCleared && blame.method === 'rerun' && ({ cause: 'unexplained', evidence: { nodes: [] } } as const)
+    blamed.set(item, { ...item, ...cleared, faults: ids, blame })
   }
   const saidWithoutFaults =
     options.isRepeatable &&
@@ -94,7 +96,7 @@ export async function blameByRerun(
   const written = withExplicitFaults(experiment)
   let deletions: Reruns | undefined
   const unpinned = (): Reruns => (deletions ??= new Reruns(written, measures, options))
-  const result = {
+  return {
     ...measures,
     disruptions: disruptions.map((item) => blamed.get(item)!),
     ...(saidWithoutFaults && { saidWithoutFaults }),
@@ -104,14 +106,11 @@ export async function blameByRerun(
       ),
     }),
     ...(serviceBlame && {
-      serviceBlame: await withDeletionsTried(
-        agreed(serviceBlame, impact, faults, [...blamed.values()]),
-        written.faults,
-        () => serviceEffect(measures, unpinned()),
+      serviceBlame: await withDeletionsTried(serviceBlame, written.faults, () =>
+        serviceEffect(measures, unpinned()),
       ),
     }),
   }
-  return { ...result, recoveries: recoveriesOf(result) }
 }
 
 /** Counts the notes of the run without faults and interventions. It keeps the link conditions that are not blamed. */
@@ -129,7 +128,7 @@ async function notesWithoutFaults(
       faults: kept,
       ...(isAttended && { isUnattended: true }),
     })
-    return notes?.countsFrom((measures().startupMs ?? 0) * 1000)
+    return notes?.countsFrom((measures.startupMs ?? 0) * 1000)
   } catch (error) {
     if (!(error instanceof RerunUnavailable)) throw error
     return undefined
@@ -187,24 +186,6 @@ async function bugBlame<R>(effect: Effect<R>, schedule: Schedule): Promise<Pick<
   }
 }
 
-/** The blame for an outage names a bygone fault only if one of the outage's disruptions does. */
-function agreed<R>(
-  blame: Blame<R>,
-  impact: Impact,
-  faults: readonly FaultReport[],
-  rows: readonly Disruption[],
-): Blame<R> {
-  const own = rows.filter((row) => overlapUs(row, impact) > 0)
-  if (impact.kind !== 'outage' || own.length === 0 || own.some((row) => row.blame.method === 'inferred'))
-    return blame
-  const bygones = bygonesOf(faults, impact.fromUs)
-  const isNamed = (id: string): boolean => !bygones.has(id) || own.some((row) => row.faults.includes(id))
-  return {
-    ...blame,
-    sets: withoutSupersets(blame.sets.map((set) => (set.some(isNamed) ? set.filter(isNamed) : set))),
-  }
-}
-
 function bygonesOf(faults: readonly FaultReport[], fromUs: number): ReadonlySet<string> {
   return new Set(
     faults.flatMap(({ fault, untilUs }) => ((untilUs ?? Infinity) + bygone.us < fromUs ? fault : [])),
@@ -213,7 +194,6 @@ function bygonesOf(faults: readonly FaultReport[], fromUs: number): ReadonlySet<
 
 async function search<R>(effect: Effect<R>, { faults, background }: Schedule): Promise<Blame<R>> {
   if (faults.length === 0) return { method: 'rerun', sets: [[]] }
-  const { shareMin = 1 / 2 } = effect
   const all = faults.map(({ fault }) => fault)
   const earlier = faults.filter(({ fromUs }) => fromUs < effect.untilUs)
   const bygones = bygonesOf(faults, effect.fromUs)

@@ -1,5 +1,4 @@
 /** Simulates an experiment with subsets of its faults, within a budget. */
-import { ClientRequests, type ClientRequest } from '../../measure/disruption/client-requests.ts'
 import type { Measures } from '../../measure/measures.ts'
 import { createMeter, type MeterOptions } from '../../measure/meter.ts'
 import { NoteLog } from '../../measure/note-log.ts'
@@ -43,9 +42,7 @@ export interface Variant {
 }
 
 export interface ServiceRerun {
-  /** The slow and unanswered requests, start-up included. */
-  readonly misses: readonly ClientRequest[]
-  readonly measures: () => Measures
+  readonly measures: Measures
   /** Null unless the variant has no fault but link conditions. */
   readonly notes: NoteLog | null
 }
@@ -67,13 +64,10 @@ export class Reruns {
   readonly #shouldStop: RerunOptions['shouldStop']
   readonly #services = new Map<string, ServiceRerun>()
   readonly #assessments = new Map<string, CheckedExperiment>()
-  /** Finding the causes of a re-run's disruptions takes time, and only a lost quorum is looked for. */
-  readonly #findsQuorumLoss: boolean
   #eventsLeft: number
 
   /** The experiment's faults must be explicit. Every re-run is measured against the deadline of the whole experiment. */
-  constructor(experiment: Experiment, { deadlineMs, disruptions }: Measures, options: RerunOptions) {
-    this.#findsQuorumLoss = disruptions.some(({ cause }) => cause === 'no-quorum')
+  constructor(experiment: Experiment, { deadlineMs }: Measures, options: RerunOptions) {
     this.#experiment = experiment
     this.#protocol = protocolOf(experiment)
     const { startupMsMax = null, ...meterOptions } = runMeterOptions(experiment, this.#protocol)
@@ -89,18 +83,14 @@ export class Reruns {
   /** Runs without checks, in a light recording. */
   service(variant: Variant): Promise<ServiceRerun> {
     return this.#cached(this.#services, variant, (experiment) => {
-      const { deadlineMs, system, noteText, workUntilUs = Infinity } = this.#meterOptions
+      const { noteText, workUntilUs = Infinity } = this.#meterOptions
       const links = linkConditions(experiment)
       const meter = createMeter({
         ...this.#meterOptions,
         links,
         charted: false,
         consistency: {},
-        ...(system && {
-          system: { ...system, needs: this.#findsQuorumLoss ? system.needs : null, hasLeader: false },
-        }),
       })
-      const requests = new ClientRequests(deadlineMs * 1000)
       const isFaultless = links.length === variant.faults.length && variant.perturbedFromUs === undefined
       const notes = isFaultless && noteText !== undefined ? new NoteLog(noteText) : null
       const setup = {
@@ -110,9 +100,7 @@ export class Reruns {
       } as const
       const simulation = new Simulation(setup, (event) => {
         if (event.timeUs < workUntilUs) notes?.observe(event)
-        if (!isRecorded(event, 'light')) return
-        meter.observe(event)
-        if (event.timeUs < workUntilUs) requests.observe(event)
+        if (isRecorded(event, 'light')) meter.observe(event)
       })
       try {
         this.#drive(simulation, variant, 1)
@@ -121,9 +109,7 @@ export class Reruns {
       } finally {
         simulation.release()
       }
-      let measures: Measures | undefined
-      const misses = requests.missesIn({ fromUs: 0, untilUs: workUntilUs })
-      return { misses, notes, measures: () => (measures ??= meter.snapshot()) }
+      return { notes, measures: meter.snapshot() }
     })
   }
 

@@ -1,43 +1,47 @@
 /** Keeps what the re-runs of a stored run found when the run is measured again, since its trace does not hold them. */
-import { lengthUs, overlapUs } from '../../measure/availability/spans.ts'
+import { lengthUs, overlapUs, type Span } from '../../measure/availability/spans.ts'
 import type { Measures } from '../../measure/measures.ts'
-import { recoveriesOf } from '../../measure/recovery.ts'
 import type { Disruption } from '../../model/results/disruption.ts'
-import type { Experiment } from '../experiment.ts'
-import { restated } from './restatement.ts'
 
-type BlamedPeriod = Pick<Disruption, 'fromUs' | 'untilUs' | 'affects' | 'subjects' | 'blame'>
+type BlamedPeriod = Pick<Disruption, 'fromUs' | 'untilUs' | 'blame'>
 
 export interface StoredBlame extends Pick<
   Measures,
   'dataBlame' | 'serviceBlame' | 'saidWithoutFaults' | 'largestWait' | 'lostTime'
 > {
   readonly disruptions: readonly BlamedPeriod[]
+  /** The period of `serviceBlame`. */
+  readonly worst: Span | null
 }
 
-/** A disruption takes the blame of the stored one of the same requests that covers most of it. */
-export function withStoredBlame(
-  measures: Measures,
-  { disruptions: periods, dataBlame, serviceBlame, saidWithoutFaults, largestWait, lostTime }: StoredBlame,
-  experiment: Experiment,
-): Measures {
+/** A period takes the blame of the stored one that covers most of it. */
+export function withStoredBlame(measures: Measures, stored: StoredBlame): Measures {
+  const { dataBlame, serviceBlame, saidWithoutFaults, largestWait, lostTime } = stored
+  const { worst } = measures
   const disruptions = measures.disruptions.map((item) => {
-    const stored = periods.find(
-      (period) =>
-        period.affects === item.affects &&
-        period.subjects.join() === item.subjects.join() &&
-        2 * overlapUs(period, item) > lengthUs(item),
-    )
-    return stored === undefined ? item : restated(item, stored.blame, measures, experiment)
+    const blame = stored.disruptions.find((period) => 2 * overlapUs(period, item) > lengthUs(item))?.blame
+    if (blame?.method !== 'rerun') return item
+    const faults = measures.faults.flatMap(({ fault }) => (blame.sets.flat().includes(fault) ? fault : []))
+    return { ...item, faults, blame }
   })
-  const result = {
+  const isSamePeriod =
+    worst !== null && stored.worst !== null && 2 * overlapUs(stored.worst, worst) >= worst.lostUs
+  return {
     ...measures,
     disruptions,
     ...(dataBlame && { dataBlame }),
     ...(saidWithoutFaults && { saidWithoutFaults }),
     ...(lostTime && { lostTime }),
-    ...(largestWait && measures.impact !== null && { largestWait }),
-    ...(serviceBlame && measures.impact !== null && { serviceBlame }),
+    ...(largestWait && worst !== null && { largestWait }),
+    ...(serviceBlame && isSamePeriod && { serviceBlame }),
   }
-  return { ...result, recoveries: recoveriesOf(result) }
+}
+
+/** Releases up to 0.10.0 measured the outages of their re-runs under another definition, so those lengths are not stated. */
+export function withoutEarlierOutages(measures: Measures): Measures {
+  const { serviceBlame } = measures
+  const without = serviceBlame?.without?.map((item) =>
+    item.outageUs > 0 ? { ...item, isPinnedOnly: true as const } : item,
+  )
+  return without === undefined ? measures : { ...measures, serviceBlame: { ...serviceBlame!, without } }
 }

@@ -19,7 +19,7 @@ export function isBudgetKept(
   if (answers.includes('illegal')) return isBeyond ? null : false
   if (liveness.answer === 'illegal') return false
   if (isBeyond || liveness.kind === 'host-overloaded') return null
-  if (measures.downtimes.length === 0 && isNeverServed(measures)) return null
+  if (measures.outages.length === 0 && isNeverServed(measures)) return null
   if (budget.kind === 'must-survive' && liveness.answer === 'unknown') return null
   return verdicts.length === 0 || answers.includes('unknown') ? null : true
 }

@@ -94,10 +94,11 @@ export function checkLiveness({ pauseMsMax }: FaultBudget, measures: Measures): 
     return pauseMsMax === undefined
       ? verdict(undecided('not-required', 'liveness.unbounded.never'))
       : verdict(undecided('incomplete-history', 'liveness.never', { bound }))
-  if (stalls.length === 0) return verdict({ answer: 'ok', sentence: textFor('liveness.steady') })
-  // A stall begins only once enough clients wait. Runs of 0.5.0 and earlier have no other figure.
-  const seconds = secondsOf(Math.max(longestUs, 1000 * (measures.answerGapMsMax ?? 0)))
-  const ending = stalls.at(-1)?.isOpen === true ? 'open' : 'resumed'
+  if (measures.outages.length === 0) return verdict({ answer: 'ok', sentence: textFor('liveness.steady') })
+  const seconds = secondsOf(1000 * measures.longestOutageMs)
+  // The bound applies only to stalls, and a cluster that aborts requests has none.
+  const ending =
+    (pauseMsMax === undefined ? measures.outages : stalls).at(-1)?.isOpen === true ? 'open' : 'resumed'
   return pauseMsMax === undefined
     ? verdict(undecided('not-required', `liveness.unbounded.${ending}`, { seconds }))
     : verdict({ answer: 'ok', sentence: textFor(`liveness.${ending}`, { seconds, bound }) })

@@ -1,4 +1,5 @@
 /** The quantities that a lab can read from a run: metrics, and aggregates over notes. */
+import { earlierFigures, type EarlierFigures } from '../grading/earlier-figures/earlier-figures.ts'
 import { unreachable } from '../../base/unreachable.ts'
 import type { Note } from '../../model/effect.ts'
 import type { FaultAction } from '../../model/fault.ts'
@@ -39,7 +40,7 @@ const readers: { readonly [name in Exclude<LabMeasure, keyof typeof labMetrics>]
   nodes: (_measures, { run }) => run.experiment.nodes,
 }
 
-type Reader = (measures: Measures, runData: LabRunData, span: Span) => number | null
+type Reader = (measures: Measures & EarlierFigures, runData: LabRunData, span: Span) => number | null
 
 const wholeRun: Span = { fromUs: 0, untilUs: Infinity }
 
@@ -173,11 +174,33 @@ function likeEventSeconds(filter: EventQuantity['event'], runData: LabRunData): 
 
 function measureValue({ measure, during = 'run' }: MeasureQuantity, runData: LabRunData): number | null {
   const read = readerOf(measure)
-  if (during === 'run') return read(runData.measures, runData, wholeRun)
+  if (during === 'run') return read(asGraded(measure, runData.measures, runData), runData, wholeRun)
   const fault = faultFor(during, runData)
   if (fault === null) return null
-  if (measure !== 'staleReads') return read(measuresDuring(fault, runData), runData, fault)
+  if (measure !== 'staleReads')
+    return read(asGraded(measure, measuresDuring(fault, runData), runData, fault), runData, fault)
   return runData.measures.consistency.staleReads === null ? null : staleReadsIn(fault, runData).length
+}
+
+const redefinedMeasures: readonly LabMeasure[] = [
+  'availabilityPercent',
+  'servedPercent',
+  'uptimePercent',
+  'outageMs',
+  'longestOutageMs',
+  'latencyP50Ms',
+  'latencyP99Ms',
+]
+
+/** Submissions were graded by the figures of earlier releases. Those take a pass over the trace, so only their readers get them. */
+function asGraded(
+  measure: LabMeasure,
+  measures: Measures,
+  { run }: LabRunData,
+  during?: Span,
+): Measures & EarlierFigures {
+  const unread = { uptime: null, longestUnservedMs: 0 }
+  return { ...measures, ...(redefinedMeasures.includes(measure) ? earlierFigures(run, during) : unread) }
 }
 
 /** The note or the first stale read that a quantity counts. Other measures have no single event. */

@@ -1,21 +1,13 @@
 /**
- * Counts a run's requests. Each is on time, slow (answered after the deadline) or unanswered. There are two ways to count:
- *
- * - `Requests`, which JSON output has, counts each request by how it finally ended, even if that was after the workload.
- * - The functions below give the counts that results show: how each request stood when the workload ended.
- *
- * For example, a request that is stuck behind a partition until the final healing is `slow` in the first, and `waiting` in
- * the second.
+ * Counts a run's requests, as they stood when the workload ended. Each is on time, slow (answered after the deadline) or
+ * unanswered.
  *
  * A rejection is an answer that says no, such as an aborted transaction. It shows that the cluster is available, but it is
  * no success.
  */
 import type { MissOutcome, RequestCounts } from './answer.ts'
 
-/**
- * All requests of the workload, start-up included, by how they ended, even after the final healing. One that is pending
- * within the deadline is not counted yet. Results read them through `outcomesOf` and `countsAtEnd`.
- */
+/** All requests of the workload, start-up included. One that is pending within the deadline is not counted. */
 export interface Requests extends RequestCounts {
   readonly reads: RequestCounts
   readonly writes: RequestCounts
@@ -23,8 +15,6 @@ export interface Requests extends RequestCounts {
   readonly refusal: string | null
   /** Those of the slow and the unanswered requests that were sent before start-up ended. Omitted if there are none. */
   readonly atStartup?: Omit<RequestCounts, 'onTime'>
-  /** Those that were in flight at the end, and not yet overdue. Results count them neither way. Omitted if there are none. */
-  readonly inFlight?: { readonly reads: RequestCounts; readonly writes: RequestCounts }
   /** Omitted if there are none. */
   readonly rejected?: Rejections
   /** The requests that results do not count as on time. Omitted if `slow`, `unanswered` and `atStartup` say the same. */
@@ -32,8 +22,8 @@ export interface Requests extends RequestCounts {
 }
 
 /**
- * The requests that the application or concurrency control rejected by the end. They are answers, so availability counts
- * them as on time or slow. Results count them as refused or aborted.
+ * The requests that the application or concurrency control rejected by the end. They are answers, so they are
+ * on time or slow. Results count them as refused or aborted.
  */
 export interface Rejections extends Omit<RequestCounts, 'unanswered'> {
   /** Their codes, in alphabetical order. */
@@ -56,12 +46,11 @@ export const noOutcomes: OutcomeCounts = { slow: 0, refused: 0, unanswered: 0, w
 
 /** How the requests stood when the workload ended. Each is in one count, so here `onTime` has only the successes. */
 export function outcomesOf(requests: Requests): Outcomes & { readonly onTime: number } {
-  const answeredOnTime = countsAtEnd(requests).onTime
   const rejectedOnTime = requests.rejected?.onTime ?? 0
-  return { ...(requests.outcomes ?? impliedOutcomes(requests)), onTime: answeredOnTime - rejectedOnTime }
+  return { ...(requests.outcomes ?? impliedOutcomes(requests)), onTime: requests.onTime - rejectedOnTime }
 }
 
-/** `outcomes` is omitted only if no request was refused or waiting, and both ways to count agree on the others. */
+/** `outcomes` is omitted only if no request was refused or waiting. */
 function impliedOutcomes({ slow, unanswered, atStartup }: Requests): Outcomes {
   return { ...noOutcomes, slow, unanswered, atStartup: { ...noOutcomes, ...atStartup } }
 }
@@ -71,16 +60,21 @@ export function countsAtEnd(
   requests: Requests,
   kind?: 'reads' | 'writes',
 ): { readonly onTime: number; readonly missed: number } {
-  const counts = kind === undefined ? requests : requests[kind]
-  let onTime = counts.onTime
-  let missed = counts.slow + counts.unanswered
-  const countedKinds = kind === undefined ? (['reads', 'writes'] as const) : [kind]
-  for (const each of countedKinds) {
-    const inFlight = requests.inFlight?.[each] ?? noRequests
-    onTime -= inFlight.onTime
-    missed -= inFlight.slow + inFlight.unanswered
-  }
-  return { onTime, missed }
+  const { onTime, slow, unanswered } = kind === undefined ? requests : requests[kind]
+  return { onTime, missed: slow + unanswered }
+}
+
+/** One kind of request is singled out if at least this many missed, at this multiple of the other kind's rate. */
+const kindThreshold = { count: 10, factor: 4 }
+
+/** The kind of request that missed far more often than the other, if any. */
+export function singledOutKind(requests: Requests): 'reads' | 'writes' | null {
+  const [reads, writes] = [countsAtEnd(requests, 'reads'), countsAtEnd(requests, 'writes')]
+  const rate = ({ missed, onTime }: typeof reads): number => missed / (missed + onTime)
+  const standsOut = (kind: typeof reads, other: typeof reads): boolean =>
+    kind.missed >= kindThreshold.count && rate(kind) >= kindThreshold.factor * rate(other)
+  if (standsOut(reads, writes)) return 'reads'
+  return standsOut(writes, reads) ? 'writes' : null
 }
 
 export function rejectedCount({ rejected }: Requests): number {
@@ -100,25 +94,8 @@ export function failedCount(requests: Requests): number {
   return refusedWithoutAnswer + unanswered
 }
 
-/** The requests that had succeeded when the workload ended, and the share that had an answer. Null if none was still waiting. */
-export function answersAtEnd(requests: Requests): { readonly ok: number; readonly share: number } | null {
-  const { onTime, slow, refused, unanswered, waiting } = outcomesOf(requests)
-  if (waiting === 0) return null
-  const ok = onTime + slow
-  const answered = ok + rejectedCount(requests)
-  const all = ok + refused + unanswered + waiting
-  return { ok, share: answered / all }
-}
-
-/**
- * The counts for a chart, which has only three symbols. It draws a rejection as an answer, and a request that is still
- * waiting as unanswered.
- */
-export function drawnCounts(requests: Requests): RequestCounts {
-  const { onTime, missed } = countsAtEnd(requests)
-  const succeededLate = outcomesOf(requests).slow
-  const rejectedLate = requests.rejected?.slow ?? 0
-  const answeredLate = succeededLate + rejectedLate
-  // A request that missed the deadline had either a late answer or none.
-  return { onTime, slow: answeredLate, unanswered: missed - answeredLate }
+/** The requests that had succeeded when the workload ended. Undefined if none was still waiting. */
+export function successesAtEnd(requests: Requests): number | undefined {
+  const { onTime, slow, waiting } = outcomesOf(requests)
+  return waiting === 0 ? undefined : onTime + slow
 }

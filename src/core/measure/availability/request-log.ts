@@ -1,9 +1,10 @@
 /** Classifies the requests of the workload as on time, slow or unanswered, by the events up to its end. */
+import type { Request } from '../account/request.ts'
 import { codeOf } from '../../model/clients/rejection.ts'
 import type { ClientId } from '../../model/identity.ts'
 import { isReadOnly } from '../../model/operation.ts'
 import type { EventOf } from '../../trace/event.ts'
-import { isAnswer, isRefusal, requestState, type MissOutcome, type RequestState } from './answer.ts'
+import { isAbort, isAnswer, isRefusal, requestState, type MissOutcome, type RequestState } from './answer.ts'
 import { noOutcomes, noRequests, type Requests } from './request-counts.ts'
 import type { Span } from './spans.ts'
 
@@ -15,8 +16,6 @@ export type RequestSeries = { readonly [state in RequestState]: readonly number[
   readonly onTimeFrom?: readonly { readonly client: ClientId; readonly atUs: number }[]
   /** In place of `misses`: for each window, those that were sent in it. */
   readonly sent?: { readonly [state in Miss['state']]: readonly number[] }
-  /** With `sent`: their time in each window. One that failed before its deadline counts up to the deadline. */
-  readonly lateUs?: readonly number[]
 }
 
 export type ListedMiss = Omit<Miss, 'isRead' | 'refusal'>
@@ -24,13 +23,13 @@ export type ListedMiss = Omit<Miss, 'isRead' | 'refusal'>
 /** A chart has no room to draw more one by one. */
 const listedMissesMax = 600
 
-export interface Request extends Span {
+interface Sent extends Span {
   readonly client: ClientId
   readonly isRead: boolean
 }
 
 /** A request that was not on time. */
-export interface Miss extends Request {
+export interface Miss extends Sent {
   readonly state: Exclude<RequestState, 'onTime'>
   /** The reason with which it failed. */
   readonly refusal: string | null
@@ -38,13 +37,17 @@ export interface Miss extends Request {
   readonly isPending: boolean
 }
 
+type OpenRequest = { -readonly [key in keyof Request]: Request[key] }
+
 export class RequestLog {
   readonly #deadlineUs: number
   readonly #windowUs: number
   /** The requests in flight, or those that were when the workload ended. */
-  readonly #pending = new Map<string, Omit<Request, 'untilUs'>>()
-  /** How those ended afterwards. */
-  readonly #laterStates = new Map<string, RequestState>()
+  readonly #pending = new Map<string, OpenRequest>()
+  /** The number of those that ended afterwards. */
+  #endedLaterCount = 0
+  readonly #all: OpenRequest[] = []
+  readonly clients = new Set<ClientId>()
   readonly #rejected = { onTime: 0, slow: 0 }
   readonly #rejectionCodes = new Set<string>()
   readonly #misses: Miss[] = []
@@ -60,29 +63,39 @@ export class RequestLog {
   }
 
   get pendingCount(): number {
-    return this.#pending.size - this.#laterStates.size
+    return this.#pending.size - this.#endedLaterCount
   }
 
-  /** Returns whether the request is a read. */
-  invoked({ client, op, operation, timeUs }: EventOf<'invoked'>): boolean {
-    const isRead = isReadOnly(operation)
-    this.#pending.set(`${client}/${op}`, { client, isRead, fromUs: timeUs })
-    return isRead
+  invoked({ client, op, operation, timeUs }: EventOf<'invoked'>): void {
+    const request: OpenRequest = { client, operation, fromUs: timeUs, untilUs: timeUs, outcome: 'open' }
+    this.#pending.set(`${client}/${op}`, request)
+    this.#all.push(request)
+    this.clients.add(client)
   }
 
-  /** Returns the request that ended; null if it is not one of the workload. */
-  completed(event: EventOf<'completed'>, isWorkOver: boolean): Request | null {
+  /** All requests in order of start, as they stand at `endUs`. The next event may change them. */
+  requests(endUs: number): readonly Request[] {
+    for (const request of this.#pending.values()) request.untilUs = endUs
+    return this.#all
+  }
+
+  /** Returns the latency of the request that ended; null if it is not one of the workload. */
+  completed(event: EventOf<'completed'>, isWorkOver: boolean): number | null {
     const name = `${event.client}/${event.op}`
     const pending = this.#pending.get(name)
     if (pending === undefined) return null
-    const { client, isRead, fromUs } = pending
-    const request = { client, isRead, fromUs, untilUs: event.timeUs }
-    const state = requestState(isAnswer(event), event.timeUs - fromUs, this.#deadlineUs)
+    const { client, fromUs } = pending
+    const untilUs = event.timeUs
     if (isWorkOver) {
-      this.#laterStates.set(name, state)
-      return request
+      this.#endedLaterCount++
+      return untilUs - fromUs
     }
     this.#pending.delete(name)
+    const isAnswered = isAnswer(event)
+    pending.untilUs = untilUs
+    pending.outcome = isAbort(event) ? 'abort' : isAnswered ? 'success' : 'failure'
+    const isRead = isReadOnly(pending.operation)
+    const state = requestState(isAnswered, untilUs - fromUs, this.#deadlineUs)
     const refusal = event.outcome === 'fail' ? event.reason : null
     if (state !== 'unanswered' && refusal !== null) {
       this.#rejected[state]++
@@ -98,48 +111,42 @@ export class RequestLog {
       while (this.#onTimeByWindow.length <= window) this.#onTimeByWindow.push(0)
       this.#onTimeByWindow[window]!++
       this.#onTime[isRead ? 'reads' : 'writes']++
-    } else this.#misses.push({ ...request, state, refusal, isPending: false })
-    return request
+    } else this.#misses.push({ client, isRead, fromUs, untilUs, state, refusal, isPending: false })
+    return untilUs - fromUs
   }
 
   /** The misses by `endUs`, which is now or the end of the workload, with the requests that are overdue then. */
   misses(endUs: number): Miss[] {
     const overdue = [...this.#pending.values()]
       .filter(({ fromUs }) => endUs - fromUs > this.#deadlineUs)
-      .map((item): Miss => ({ ...item, untilUs: endUs, state: 'unanswered', refusal: null, isPending: true }))
+      .map(({ client, operation, fromUs }): Miss => ({
+        client,
+        isRead: isReadOnly(operation),
+        fromUs,
+        untilUs: endUs,
+        state: 'unanswered',
+        refusal: null,
+        isPending: true,
+      }))
     return [...this.#misses, ...overdue]
   }
 
-  /** `period` is the measured time. `nowUs` may be after its end. */
-  totals(misses: readonly Miss[], period: Span, nowUs: number): Requests {
+  totals(misses: readonly Miss[], startupUs: number): Requests {
     const all = {
       reads: { ...noRequests, onTime: this.#onTime.reads },
       writes: { ...noRequests, onTime: this.#onTime.writes },
     }
-    const inFlight = { reads: { ...noRequests }, writes: { ...noRequests } }
     const atStartup = { slow: 0, unanswered: 0 }
-    const count = ({ isRead, fromUs }: Omit<Request, 'untilUs'>, state: RequestState): void => {
+    for (const { isRead, fromUs, state } of misses) {
       all[isRead ? 'reads' : 'writes'][state]++
-      if (state !== 'onTime' && fromUs < period.fromUs) atStartup[state]++
-    }
-    for (const miss of this.#misses) count(miss, miss.state)
-    let hasInFlight = false
-    for (const [name, request] of this.#pending) {
-      const isOverdueAt = (timeUs: number): boolean => timeUs - request.fromUs > this.#deadlineUs
-      const state = this.#laterStates.get(name) ?? (isOverdueAt(nowUs) ? 'unanswered' : null)
-      if (state === null) continue
-      count(request, state)
-      if (isOverdueAt(period.untilUs)) continue
-      inFlight[request.isRead ? 'reads' : 'writes'][state]++
-      hasInFlight = true
+      if (fromUs < startupUs) atStartup[state]++
     }
     const { reads, writes } = all
     const [slow, unanswered] = [reads.slow + writes.slow, reads.unanswered + writes.unanswered]
-    const outcomes = this.#outcomes(misses, period.fromUs)
+    const outcomes = this.#outcomes(misses, startupUs)
     const early = outcomes.atStartup
     const areOutcomesImplied =
       outcomes.refused + outcomes.waiting === 0 &&
-      outcomes.slow + outcomes.unanswered === slow + unanswered &&
       early.slow + early.unanswered === atStartup.slow + atStartup.unanswered
     const refusals = new Set(
       this.#misses.flatMap(({ state, refusal }) => (state === 'unanswered' ? [refusal] : [])),
@@ -153,7 +160,6 @@ export class RequestLog {
       writes,
       refusal: refusals.size === 1 ? [...refusals][0]! : null,
       ...(atStartup.slow + atStartup.unanswered > 0 && { atStartup }),
-      ...(hasInFlight && { inFlight }),
       ...(reasons.length > 0 && { rejected: { ...this.#rejected, reasons } }),
       ...(!areOutcomesImplied && { outcomes }),
     }
@@ -200,24 +206,9 @@ export class RequestLog {
       slow: waiting('slow'),
       unanswered: waiting('unanswered'),
       ...(misses.length > listedMissesMax
-        ? {
-            sent: { slow: sent('slow'), unanswered: sent('unanswered') },
-            lateUs: this.#lateUs(misses, count),
-          }
+        ? { sent: { slow: sent('slow'), unanswered: sent('unanswered') } }
         : { misses: misses.map(listed), onTimeFrom: [...this.#onTimeFrom] }),
     }
-  }
-
-  #lateUs(misses: readonly Miss[], count: number): number[] {
-    const windowUs = this.#windowUs
-    const lateUs = Array.from({ length: count }, () => 0)
-    for (const { fromUs, untilUs } of misses) {
-      const last = Math.min(count - 1, Math.floor(untilUs / windowUs))
-      for (let i = Math.min(last, Math.floor(fromUs / windowUs)); i <= last; i++)
-        lateUs[i]! += (i === last ? untilUs : (i + 1) * windowUs) - Math.max(fromUs, i * windowUs)
-      lateUs[last]! += Math.max(0, this.#deadlineUs - (untilUs - fromUs))
-    }
-    return lateUs
   }
 }
 

@@ -76,3 +76,32 @@ export function overlapping<T extends Span>(spans: readonly T[], { fromUs, until
     countWhile(spans, (item) => item.fromUs < untilUs),
   )
 }
+
+/** The time of the sorted, disjoint spans that lies in the period. */
+export function timeIn(spans: readonly Span[], period: Span): number {
+  return overlapping(spans, period).reduce((sum, span) => sum + overlapUs(span, period), 0)
+}
+
+/** The span from the first to the last of these. */
+export function extentOf(spans: readonly Span[]): Span {
+  return {
+    fromUs: spans.reduce((first, { fromUs }) => Math.min(first, fromUs), Infinity),
+    untilUs: spans.reduce((last, { untilUs }) => Math.max(last, untilUs), 0),
+  }
+}
+
+/** The parts into which the times divide the span. */
+export function cutAt(span: Span, timesUs: readonly number[]): Span[] {
+  const inside = [...new Set(timesUs)]
+    .filter((us) => span.fromUs < us && us < span.untilUs)
+    .sort((a, b) => a - b)
+  return [span.fromUs, ...inside].map((fromUs, i) => ({ fromUs, untilUs: inside[i] ?? span.untilUs }))
+}
+
+/** Like `union`, but also across gaps of up to `gapUs`. */
+export function joined(spans: readonly Span[], gapUs: number): Span[] {
+  const longer =
+    (us: number) =>
+    ({ fromUs, untilUs }: Span): Span => ({ fromUs, untilUs: untilUs + us })
+  return union(spans.map(longer(gapUs))).map(longer(-gapUs))
+}

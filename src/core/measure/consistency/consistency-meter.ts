@@ -33,6 +33,8 @@ export interface ConsistencyOptions {
   readonly isSystem?: boolean
 }
 
+type DoubtFigures = Pick<Consistency, 'inDoubtMax' | 'inDoubtAtEnd' | 'inDoubtMsMax'>
+
 /** Folds a trace into the consistency measures. Taking a snapshot does not change later ones. */
 export class ConsistencyMeter {
   readonly #windowUs: number
@@ -52,6 +54,7 @@ export class ConsistencyMeter {
   readonly #staleReads: number[] = [0]
   readonly #ageMs: (number | null)[] = [null]
   readonly #inDoubtMax: number[] = [0]
+  #doubtAtEnd: DoubtFigures | null = null
   /** Closed windows only. */
   readonly #divergentKeys: number[] = []
   #window = 0
@@ -111,6 +114,19 @@ export class ConsistencyMeter {
     this.#inDoubtMax[this.#window] = Math.max(this.#inDoubtMax[this.#window]!, this.#inDoubt.count)
   }
 
+  /** The final healing resolves every doubt, so the figures about it are those of the workload's end. */
+  endWorkload(endUs: number): void {
+    this.#doubtAtEnd = this.#doubtAt(endUs)
+  }
+
+  #doubtAt(nowUs: number): DoubtFigures {
+    return {
+      inDoubtMax: this.#inDoubt && maxOf(this.#inDoubtMax),
+      inDoubtAtEnd: this.#inDoubt && this.#inDoubt.count,
+      inDoubtMsMax: this.#inDoubt && this.#inDoubt.longestUs(nowUs) / 1000,
+    }
+  }
+
   /** The measures as of the last event. Reads invoked at `workUntilUs` or later are final reads. */
   snapshot(workUntilUs: number): { totals: Consistency; series: ConsistencySeries } {
     const losses = this.losses(workUntilUs)
@@ -143,9 +159,7 @@ export class ConsistencyMeter {
       divergentKeysMax: series.divergentKeys && maxOf(series.divergentKeys),
       divergentKeysAtEnd: divergence && divergence.count,
       convergenceMs: convergenceUs === null ? null : convergenceUs / 1000,
-      inDoubtMax: series.inDoubt && maxOf(series.inDoubt),
-      inDoubtAtEnd: this.#inDoubt && this.#inDoubt.count,
-      inDoubtMsMax: this.#inDoubt && this.#inDoubt.longestUs(this.#nowUs) / 1000,
+      ...(this.#doubtAtEnd ?? this.#doubtAt(this.#nowUs)),
       notMeasurable: this.#reasons(series),
     }
     return { totals, series }

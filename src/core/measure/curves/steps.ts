@@ -2,7 +2,6 @@
 import { byName, type ClientId, type NodeId } from '../../model/identity.ts'
 import { common, overlapping, type Span } from '../availability/spans.ts'
 import type { WrongReadKind } from '../consistency/wrong-reads.ts'
-import type { UnservedKeys } from './unserved-keys.ts'
 
 /** A value that lasts until the next step, or to the end of the workload. Null is a gap. */
 export interface Step {
@@ -14,11 +13,6 @@ export interface Step {
 export interface ClientStep extends Step {
   /** The clients that the share leaves out, if it is above 0 and they are at most `namedClientsMax`. */
   readonly clients?: readonly ClientId[]
-}
-
-export interface ServedStep extends ClientStep {
-  /** A gap although the traffic went on. It is true only in what release 0.6.0 stored. */
-  readonly isAfterFault?: boolean
 }
 
 export interface ReadCurve {
@@ -42,11 +36,7 @@ export interface ReplicaStep extends Step {
 
 export interface Curves {
   /** The share of the asking clients that are served on time, from 0 to 1. */
-  readonly served: readonly ServedStep[]
-  /** The outages that results name; see `shownOutages`. Releases up to 0.7.0 did not store them. */
-  readonly outages?: readonly (Span & { readonly isOpen: boolean })[]
-  /** The times in which the cluster lacked the nodes for some keys that clients asked for. Omitted if there are none. */
-  readonly unservedKeys?: readonly UnservedKeys[]
+  readonly served: readonly ClientStep[]
   /** From this time on, `served` depends on how later requests end. Omitted if none of it does. */
   readonly settledUs?: number
   /** The times without a quorum in the gaps of `served`, if any. */
@@ -85,16 +75,8 @@ export function appendStep(
 export function hasGapIn(curves: Curves | undefined, { fromUs, untilUs }: Span): boolean {
   return (curves?.served ?? []).some(
     (step, i, steps) =>
-      step.value === null &&
-      step.isAfterFault !== true &&
-      step.fromUs < untilUs &&
-      (steps[i + 1]?.fromUs ?? Infinity) > fromUs,
+      step.value === null && step.fromUs < untilUs && (steps[i + 1]?.fromUs ?? Infinity) > fromUs,
   )
-}
-
-/** Whether `availability`, which counts an idle client as served, includes a time in which the clients stopped asking. */
-export function countsIdleTime(curves: Curves | undefined): boolean {
-  return hasGapIn(curves, { fromUs: 0, untilUs: Infinity })
 }
 
 /** A node is behind if it lacks a write that was acknowledged longer ago than this. */

@@ -1,5 +1,5 @@
 /** Finds the missed requests that this computer's stalls can account for. */
-import type { Disruption, DisruptionEvidence } from '../../model/results/disruption.ts'
+import type { Disruption } from '../../model/results/disruption.ts'
 import { excuses, waitsDuring, type ProcessorWaits } from '../../trace/processor-waits.ts'
 import { lengthUs, overlapUs, type Span } from '../availability/spans.ts'
 
@@ -11,7 +11,7 @@ export function processorWaitEvidence(
   misses: readonly Waiting[],
   waits: ProcessorWaits,
   deadlineUs: number,
-): NonNullable<DisruptionEvidence['processorWait']> | null {
+): { readonly requests: number; readonly longestUs: number } | null {
   const excused = waits.length === 0 ? [] : misses.filter((miss) => isLateByStalls(miss, waits, deadlineUs))
   if (excused.length === 0) return null
   const met = excused.flatMap((miss) => waitsDuring(waits, miss))

@@ -1,4 +1,5 @@
 /** The Quorum track: whether the workload's operations had the nodes that they need, whether or not a client asked. */
+import { lengthUs, timeIn, union, type Span } from '../availability/spans.ts'
 import type { Need } from '../../model/results/need.ts'
 import { cached, type ClusterHistory } from './cluster-history.ts'
 import type { ClusterState } from './cluster-states.ts'
@@ -65,13 +66,26 @@ function marginOf(
   return margins.reduce((least, item) => (spare(item) < spare(least) ? item : least))
 }
 
-/** The first time from `fromUs` on at which the track has no quorum, or loses its working leader; null if there is none. */
-export function firstSetbackUs(track: readonly QuorumSpan[], fromUs: number): number | null {
-  const setback = track.find(({ state, ...span }, i) => {
+/** The first time in the period at which the track has no quorum, or loses its working leader; null if there is none. */
+export function firstSetbackUs(track: readonly QuorumSpan[], period: Span): number | null {
+  const setback = track.find(({ state, fromUs }, i) => {
     const losesLeader = state === 'no-leader' && track[i - 1]?.state === 'available'
-    return span.fromUs >= fromUs && (state === 'lost' || losesLeader)
+    return period.fromUs <= fromUs && fromUs < period.untilUs && (state === 'lost' || losesLeader)
   })
   return setback?.fromUs ?? null
+}
+
+/** The times in which the track has one of these states. */
+export function timesOf(track: readonly QuorumSpan[] | null, ...states: QuorumSpan['state'][]): Span[] {
+  return union((track ?? []).filter(({ state }) => states.includes(state)))
+}
+
+/**
+ * Whether the nodes' state shows that the cluster could have served some requests for most of an outage. Such a period is
+ * only said to have had no success.
+ */
+export function couldServeIn(outage: Span, track: readonly QuorumSpan[] | null): boolean {
+  return track !== null && 2 * timeIn(timesOf(track, 'lost', 'no-leader'), outage) < lengthUs(outage)
 }
 
 /** Whether the span may be called "no quorum". The track is also lost without one needed node, such as the only proposer. */

@@ -1,19 +1,12 @@
 /** The faults that are inferred from a run alone, without re-runs. */
 import type { Disruption } from '../../model/results/disruption.ts'
-import { lengthUs, overlapUs, type Span } from '../availability/spans.ts'
+import { longestOf, overlapping, type Span } from '../availability/spans.ts'
 import type { FaultReport, Measures } from '../measures.ts'
 import { isBackground } from '../recovery.ts'
 
-/** The disruption that fills most of the period. Of several within a tenth of that, the shortest is closest to its cause. */
-export function longestIn(disruptions: readonly Disruption[], period: Span): Disruption | undefined {
-  const mostUs = disruptions.reduce((max, item) => Math.max(max, overlapUs(item, period)), 1)
-  const rivals = disruptions.filter((item) => overlapUs(item, period) >= 0.9 * mostUs)
-  return rivals.sort((a, b) => lengthUs(a) - lengthUs(b))[0]
-}
-
-/** The disruption of the period in which clients were served worst. */
-export function mainDisruption({ disruptions, impact }: Measures): Disruption | undefined {
-  return impact === null ? undefined : longestIn(disruptions, impact)
+/** The longest disruption of the worst period. */
+export function mainDisruption({ disruptions, worst }: Measures): Disruption | undefined {
+  return worst === null ? undefined : longestOf(overlapping(disruptions, worst))
 }
 
 /** The faults that had an effect, and were active at some time of the span. */

@@ -18,19 +18,6 @@ export interface SystemModel extends Topology {
   readonly recoveryUs: number
   /** The shortest timeout between nodes; Infinity if there is none. */
   readonly timeoutUs: number
-  readonly retries: RetryPolicy
-}
-
-/** The settings that can keep a client from asking the next node. */
-export interface RetryPolicy {
-  /** The time for which it waits for an answer; null if that adapts to the latency. */
-  readonly timeoutUs: number | null
-  /** Without retries, a redirect fails the request. */
-  readonly followsRedirects: boolean
-  readonly backsOff: boolean
-  readonly hedges: boolean
-  readonly hasBreaker: boolean
-  readonly hasBulkhead: boolean
 }
 
 /** For a trace without its experiment. */
@@ -43,14 +30,6 @@ export const unknownSystem: SystemModel = {
   isPinned: false,
   recoveryUs: 2_000_000,
   timeoutUs: Infinity,
-  retries: {
-    timeoutUs: null,
-    followsRedirects: true,
-    backsOff: false,
-    hedges: false,
-    hasBreaker: false,
-    hasBulkhead: false,
-  },
 }
 
 /** Gives equal needs the same array, so that results can be cached by identity. */

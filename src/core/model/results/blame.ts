@@ -59,7 +59,7 @@ export interface Omission {
   readonly fault: string
   /** The size of the effect without the fault, as a share of its size with it. It can exceed 1. */
   readonly share?: number
-  /** Set if deleting the fault from the experiment gives another result, since selectors then hit other nodes. */
+  /** Set if deleting the fault from the experiment may give another result, as when selectors then hit other nodes. */
   readonly isPinnedOnly?: true
 }
 

@@ -1,7 +1,4 @@
-/**
- * Lost time is the time that late requests took, from their start to their end. A request is late if it is slow or
- * unanswered. Each moment of that time has a reason: what the request was waiting for.
- */
+/** What the late requests of a run were waiting for, as a replay has sampled it. A request is late if it is slow or unanswered. */
 import type { ClientId } from '../identity.ts'
 import type { Reason } from '../wait.ts'
 import type { Statement } from './disruption.ts'

@@ -1,4 +1,5 @@
 /** Key figures for leases and sessions that expire while held, and for the fencing tokens that make that harmless. */
+import { longestOf } from '../../measure/availability/spans.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import { mainDisruption } from '../../measure/disruption/suspects.ts'
 import { namedSettings } from '../named-settings.ts'
@@ -79,16 +80,16 @@ function overlapKey({ config }: MeasuredRun): string {
 
 /** The worst wait began when a node stopped, and ended a lease's length later. */
 function abandonedLock({ measures, config, narratedEvents }: MeasuredRun): readonly KeyFigure[] {
-  const { impact } = measures
+  const period = longestOf(measures.outages) ?? measures.worst
   const [ttlUs, deadlineUs] = [Number(config['ttlMs']) * 1000, measures.deadlineMs * 1000]
   // A request that lacked a node would not have been served with the lock either.
-  if (impact === null || !(ttlUs > 2 * deadlineUs) || mainDisruption(measures)?.evidence.role !== undefined)
+  if (period === null || !(ttlUs > 2 * deadlineUs) || mainDisruption(measures)?.evidence.role !== undefined)
     return []
   const hasStopped = narratedEvents.some(
     ({ kind, timeUs }) =>
       (kind === 'crashed' || kind === 'paused') &&
-      impact.fromUs > timeUs - deadlineUs &&
-      Math.abs(timeUs + ttlUs - impact.untilUs) <= deadlineUs,
+      period.fromUs > timeUs - deadlineUs &&
+      Math.abs(timeUs + ttlUs - period.untilUs) <= deadlineUs,
   )
   const figure = { name: 'abandonedLockMsMax', value: ttlUs / 1000, sentence: duration(ttlUs) }
   return hasStopped ? [{ ...figure, isImplied: true }] : []

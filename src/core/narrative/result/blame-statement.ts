@@ -45,6 +45,8 @@ interface Context {
 /** A fault is needed if less of the effect remains without it, and a set suffices if it has this much alone. */
 const neededShareMax = 1 / 2
 const sufficientShareMin = 3 / 4
+/** Any fault shifts the timing of the others, and with it the size of their effect, by a little. */
+const contributingShareMax = 0.95
 /** Of more faults than this, only the kinds are named. */
 const namedMax = 3
 
@@ -130,7 +132,7 @@ export function blameStatement<R>(
   const state = relation === 'together' && effectsAddUp ? 'several' : relation
   // Only a re-run without a fault shows that it has contributed. Each set is known to suffice, though.
   const contributes = (id: string): boolean =>
-    without.some(({ fault, share = 1 }) => fault === id && share < 1)
+    without.some(({ fault, share = 1 }) => fault === id && share < contributingShareMax)
   if (relation === 'several' && !faults.every(contributes)) {
     const isShown = faults.some(contributes)
     const named = reports.filter(({ fault }) => (isShown ? contributes(fault) : sets[0]!.includes(fault)))

@@ -1,14 +1,17 @@
 /** Finds the steps of a run in which clients lost time, and sums that time by its reasons. */
+import { greatest } from 'd3-array'
+import { shortestOutageUs } from '../../measure/account/outages.ts'
 import {
   lostParts,
+  requestParts,
   timeByReason,
   totalClientUs,
   type LostPart,
-} from '../../measure/availability/lost-parts.ts'
-import { countBefore, type Span } from '../../measure/availability/spans.ts'
+} from '../../measure/account/lost-parts.ts'
+import { countBefore, lengthUs, overlapUs, type Span } from '../../measure/availability/spans.ts'
 import type { WaitExample } from '../../model/results/lost-time.ts'
 import type { Reason } from '../../model/wait.ts'
-import { moveGroups, type MoveGroup, type RunWithMoves } from '../step-moves.ts'
+import { instantUs, moveGroups, type MoveGroup, type RunWithMoves } from '../step-moves.ts'
 
 export interface HarmedStep extends Span, MoveGroup {
   /** 0 for the time before the first move. */
@@ -30,19 +33,30 @@ const tailUsMax = 300_000
 /** In order. Empty if every request after start-up was on time. */
 export function harmedSteps(run: RunWithMoves, runEndUs: number): HarmedStep[] {
   const { measures, experiment } = run
-  if (measures.impact === null) return []
+  if (measures.worst === null) return []
   const endUs = Math.min(runEndUs, Math.round(1_000_000 * experiment.durationSeconds))
   const groups = moveGroups(run, endUs)
   const startsUs = groups.map(({ fromUs }) => fromUs)
-  const partsByStep = groups.map((): LostPart[] => [])
-  for (const part of lostParts(measures))
-    for (let i = countBefore(startsUs, part.fromUs + 1) - 1; (startsUs[i] ?? Infinity) <= part.untilUs; i++)
-      partsByStep[i]!.push(part)
+  const byStep = (parts: readonly LostPart[]): LostPart[][] => {
+    const found = groups.map((): LostPart[] => [])
+    for (const part of parts)
+      for (let i = countBefore(startsUs, part.fromUs + 1) - 1; (startsUs[i] ?? Infinity) <= part.untilUs; i++)
+        found[i]!.push(part)
+    return found
+  }
+  const partsByStep = byStep(lostParts(measures))
+  const waitsByStep =
+    measures.series.requests.misses === undefined ? partsByStep : byStep(requestParts(measures))
   const deadlineUs = 1000 * measures.deadlineMs
   const steps = groups.flatMap((group, number) => {
     const untilUs = startsUs[number + 1] ?? endUs + 1
     const span = { fromUs: Math.max(group.fromUs, 1000 * (measures.startupMs ?? 0)), untilUs }
-    const totals = timeByReason(partsByStep[number]!, span)
+    // A request that a crash fails at once has lost its time just before the step, and has its reason in it.
+    const [lost, waited] = [
+      timeByReason(partsByStep[number]!, span),
+      timeByReason(waitsByStep[number]!, span),
+    ]
+    const totals = lost.length > 0 ? lost : waited
     const clientUs = totalClientUs(totals)
     if (clientUs === 0 || span.fromUs >= untilUs) return []
     const isBusy = totals[0]!.reason === 'work' && totals[0]!.clientUs >= workShareMin * clientUs
@@ -50,24 +64,31 @@ export function harmedSteps(run: RunWithMoves, runEndUs: number): HarmedStep[] {
     const examples = (measures.lostTime?.examples ?? [])
       .filter(({ atUs }) => span.fromUs <= atUs && atUs < untilUs)
       .sort((a, b) => b.clientUs - a.clientUs)
-    const ownUs = totalClientUs(
-      timeByReason(
-        partsByStep[number]!.filter((part) => isOwn(part, span, deadlineUs)),
-        span,
-      ),
+    const own = waitsByStep[number]!.filter((part) => isOwn(part, span, deadlineUs))
+    const hasOutage = measures.outages.some(
+      (outage) => overlapUs(outage, span) > (outage.fromUs < span.fromUs ? tailUsMax : shortestOutageUs),
     )
     return {
       step: { ...group, untilUs, number, clientUs, reason, examples, all: groups },
-      isHarmed: Math.round(ownUs) >= deadlineUs,
+      isHarmed: hasOutage || Math.round(totalClientUs(timeByReason(own, span))) >= deadlineUs,
     }
   })
-  const harmed = steps.filter(({ isHarmed }) => isHarmed).map(({ step }) => step)
-  return harmed.length > 0 ? harmed : worstOf(steps.map(({ step }) => step))
+  const worst = worstStep(
+    steps.map(({ step }) => step),
+    measures.worst,
+  )
+  return steps.flatMap(({ step, isHarmed }) => (isHarmed || step === worst ? step : []))
 }
 
-/** The step that lost most time, or none. */
-export function worstOf(steps: readonly HarmedStep[]): HarmedStep[] {
-  return steps.toSorted((a, b) => b.clientUs - a.clientUs).slice(0, 1)
+/** Of the steps that share time with the worst period, that which lost most. */
+export function worstStep(steps: readonly HarmedStep[], period: Span): HarmedStep | undefined {
+  const sharedUs = (step: HarmedStep): number => overlapUs(step, period)
+  // A move and the period that it begins may differ by an instant.
+  const shareUsMin = lengthUs(period) < instantUs ? 1 : Math.min(instantUs, Math.max(...steps.map(sharedUs)))
+  return greatest(
+    steps.filter((step) => sharedUs(step) >= shareUsMin),
+    ({ clientUs }) => clientUs,
+  )
 }
 
 /**

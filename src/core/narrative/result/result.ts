@@ -3,7 +3,6 @@ import type { Requests } from '../../measure/availability/request-counts.ts'
 import type { Span } from '../../measure/availability/spans.ts'
 import type { Address, ClientId, NodeId } from '../../model/identity.ts'
 import type { LargestWait, Obstacle } from '../../model/results/wait-chain.ts'
-import type { Disruption } from '../../model/results/disruption.ts'
 import type { Reason } from '../../model/wait.ts'
 import type { CatalogueText } from '../../text/catalogue-text.ts'
 
@@ -42,9 +41,9 @@ export interface ServiceAnswer extends Wording, Requests {
   readonly deadlineMs: number | null
   /** The outage whose length or start the answer gives, as the curve has it. */
   readonly outage?: Span & { readonly isOpen: boolean }
-  /** The period of `Measures.impact`, which depends on the requests alone. */
+  /** The period in which clients lost most time. */
   readonly period: (Span & { readonly isOpen: boolean }) | null
-  /** The clients that the answer names or counts. One of them had no answer throughout `period`. */
+  /** The clients that the answer names or counts. They bore most of the loss in `period`. */
   readonly clients: readonly ClientId[]
   /** If this computer stalled: the slow or unanswered requests that its stalls can account for. */
   readonly excused?: number
@@ -56,8 +55,6 @@ export interface Mechanism {
   readonly statements: readonly CatalogueText[]
   /** The name of a key figure, `injected-bug`, `unsafe-settings` or `beyond-fault-model`. */
   readonly cause?: string
-  /** For lost service: the disruption that the first statement describes. */
-  readonly disruption?: Disruption
 }
 
 /** One example of the wait in which late requests spent most of their time. */
@@ -83,7 +80,7 @@ export interface WhyAnswer extends Wording {
   readonly faults: readonly string[]
   /** Whether the lead says how the harm came about. Otherwise it only names faults or moves. */
   readonly hasMechanism: boolean
-  /** The time of all late requests by its reasons, the largest first. In JSON it is a key of the result itself. */
+  /** The time that all clients lost, by its reasons, the largest first. In JSON it is a key of the result itself. */
   readonly lostTime: readonly { readonly reason: Reason; readonly clientMs: number }[]
   /** For programs: the largest wait in the period of the answer about service. */
   readonly wait: StatedWait | null

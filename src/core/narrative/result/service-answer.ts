@@ -1,21 +1,20 @@
-/** Answers "Were clients served?" from the requests, and from the outages of their curve. */
-import { shortestOutageUs } from '../../measure/availability/outages.ts'
+/** Answers "Were clients served?" from the account of service, about its worst period. */
+import { isMostlyOutage, type WorstPeriod } from '../../measure/account/worst-period.ts'
+import { timesOf } from '../../measure/disruption/quorum-track.ts'
+import type { ClientSpan } from '../../measure/account/account.ts'
+import { shortestOutageUs, type Outage, type UnservedKeys } from '../../measure/account/outages.ts'
 import {
   countsAtEnd,
-  drawnCounts,
   failedCount,
   noRequests,
   outcomesOf,
   rejectedCount,
+  singledOutKind,
   type Requests,
 } from '../../measure/availability/request-counts.ts'
-import type { ClientSpan } from '../../measure/availability/service-log.ts'
 import { lengthUs, longestOf, overlapping, type Span } from '../../measure/availability/spans.ts'
-import { shownOutages, timesOf } from '../../measure/curves/curve-outages.ts'
 import { hasGapIn } from '../../measure/curves/steps.ts'
-import type { UnservedKeys } from '../../measure/curves/unserved-keys.ts'
-import type { Downtime, Measures } from '../../measure/measures.ts'
-import { shownAvailability, shownMeasures } from '../../measure/shown-measures.ts'
+import type { Measures } from '../../measure/measures.ts'
 import { isLivenessCheck } from '../../model/results/check-table.ts'
 import { isQuorumKnown } from '../../moves/known-quorum.ts'
 import { systemProtocol } from '../../protocol/_external/system-manifest.ts'
@@ -44,8 +43,8 @@ interface MeasuredService extends Measures {
   readonly canBeSimulated: boolean
 }
 
-/** A period of `impact` in an example. */
-const period = { fromUs: 1_000_000, untilUs: 2_500_000, isOpen: false, clients: [] }
+/** The worst period in an example. */
+const period = { fromUs: 1_000_000, untilUs: 2_500_000, isOpen: false, lostUs: 100_000 }
 
 export const servedRules: readonly Rule<MeasuredService, Statement>[] = [
   {
@@ -65,7 +64,7 @@ export const servedRules: readonly Rule<MeasuredService, Statement>[] = [
     example: { experiment: { protocol: 'dynamo' }, says: 'Yes, all … on time. None exceeded 100 ms.' },
     apply(run) {
       const { onTime, missed } = countsAtEnd(run.requests)
-      if (onTime === 0 || missed > 0) return null
+      if (onTime === 0 || missed > 0 || run.worst !== null) return null
       const rejected = rejectedCount(run.requests)
       const name = rejected === 0 ? 'served' : rejected < onTime ? 'answered' : 'onlyRejected'
       return { state: 'served', lead: textFor(`service.${name}`, { onTime }), detail: servedDetail(run) }
@@ -75,7 +74,7 @@ export const servedRules: readonly Rule<MeasuredService, Statement>[] = [
     id: 'after-startup',
     example: { experiment: { workload: { ratePerSecond: 100 } }, says: 'Yes, after start-up.' },
     apply(run) {
-      if (run.impact !== null || run.notMeasurable !== null || shownAvailability(run) === null) return null
+      if (run.worst !== null || run.notMeasurable !== null) return null
       return { state: 'served', lead: textFor('service.afterStartup'), detail: servedDetail(run) }
     },
   },
@@ -100,7 +99,7 @@ export const servedRules: readonly Rule<MeasuredService, Statement>[] = [
       says: 'Unknown. Too few requests were answered to tell.',
     },
     apply(run) {
-      if (run.impact !== null) return null
+      if (run.worst !== null) return null
       const first = textFor('service.tooShort')
       const hasMissed = countsAtEnd(run.requests).missed > 0
       const detail = hasMissed ? textFor('why.sentences', { first, second: tallyOf(run) }) : first
@@ -118,8 +117,8 @@ export const servedRules: readonly Rule<MeasuredService, Statement>[] = [
       says: 'Partly: no request for … succeeded from 1.… to 2.… s.',
     },
     apply(run) {
-      const longest = longestOf(run.curves?.unservedKeys ?? [])
-      if (longest === undefined || shownOutages(run).length > 0) return null
+      const longest = longestOf(overlapping(run.unservedKeys ?? [], run.worst!))
+      if (longest === undefined || mainOutage(run) !== undefined) return null
       return harm(run, 'partial', keysText('service.keys', longest), longest)
     },
   },
@@ -138,27 +137,29 @@ export const servedRules: readonly Rule<MeasuredService, Statement>[] = [
     id: 'outage',
     example: { experiment: { faults: crashesOf('all') }, says: 'Not for 1.… s.' },
     apply(run) {
-      const { impact, requests } = run
-      const [outage, all] = [mainOutage(run), shownOutages(run)]
-      // A much longer harm of another kind comes first.
-      if (!outage || !impact || (impact.kind !== 'outage' && lengthUs(impact) > 3 * lengthUs(outage)))
-        return null
+      const [outage, all] = [mainOutage(run), run.outages]
+      if (outage === undefined) return null
       const isLongest = all.length > 1 && all.every((item) => lengthUs(item) <= lengthUs(outage))
       const values = { time: seconds(lengthUs(outage)), count: all.length }
-      const state = failedCount(requests) > 0 || all.at(-1)!.isOpen ? 'outage' : 'paused'
+      const state = failedCount(run.requests) > 0 || all.at(-1)!.isOpen ? 'outage' : 'paused'
       return harm(run, state, textFor(isLongest ? 'service.outages' : 'service.outage', values))
     },
   },
   {
     id: 'clients',
     example: {
-      given: { measures: { impact: { ...period, kind: 'clients', clients: ['c2'] }, requests: { slow: 1 } } },
-      says: 'Partly: c2 had no answer for 1.5 s.',
+      given: {
+        measures: {
+          worst: { ...period, stranded: { clients: ['c2'], us: 1_500_000 } },
+          requests: { slow: 1 },
+        },
+      },
+      says: 'Partly: c2 was not served for 1.5 s.',
     },
     apply(run) {
-      if (run.impact?.kind !== 'clients' || hasGapIn(run.curves, run.impact)) return null
-      const wait = waitText(run.impact.clients, lengthUs(run.impact), run)
-      return harm(run, 'partial', textFor('service.partly', { wait }))
+      const { stranded } = run.worst!
+      if (stranded === undefined || singledOutKind(run.requests) !== null) return null
+      return harm(run, 'partial', textFor('service.partly', { wait: waitText(stranded, run) }))
     },
   },
   {
@@ -173,8 +174,8 @@ export const servedRules: readonly Rule<MeasuredService, Statement>[] = [
       says: 'Partly: … of … writes not on time.',
     },
     apply(run) {
-      const kind = run.impact?.kind
-      if (kind !== 'reads' && kind !== 'writes') return null
+      const kind = singledOutKind(run.requests)
+      if (kind === null) return null
       const { onTime, missed } = countsAtEnd(run.requests, kind)
       return harm(run, 'partial', textFor(`service.${kind}`, { missed, count: onTime + missed }))
     },
@@ -184,37 +185,33 @@ export const servedRules: readonly Rule<MeasuredService, Statement>[] = [
     example: {
       given: {
         measures: {
-          impact: { ...period, kind: 'scattered' },
+          worst: period,
           requests: { onTime: 5, slow: 0, unanswered: 2 },
         },
       },
       says: 'Partly: 5 of 7 requests on time.',
     },
     apply(run) {
-      const { requests, impact, curves } = run
+      const { requests } = run
       const outcomes = outcomesOf(requests)
       if (failedCount(requests) === 0 && outcomes.slow > 0) return null
-      const { onTime, slow, unanswered } = drawnCounts(requests)
+      const { onTime, slow, unanswered } = requests
       const values = { onTime: outcomes.onTime, count: onTime + slow + unanswered }
-      const hasAnswers = onTime + slow > 0
-      // The clients stopped asking, so this outage has no length.
-      const isCutShort = impact?.kind === 'outage' && hasGapIn(curves, impact) && hasAnswers
-      const state = isCutShort ? 'outage' : 'partial'
-      return harm(run, state, textFor(hasAnswers ? 'service.partial' : 'service.none', values))
+      return harm(run, 'partial', textFor(onTime + slow > 0 ? 'service.partial' : 'service.none', values))
     },
   },
   {
     id: 'slow',
     example: {
-      given: { measures: { impact: { ...period, kind: 'sustained' }, requests: { slow: 9 } } },
+      given: { measures: { worst: { ...period, lostUs: 1_500_000 }, lostMs: 1_500, requests: { slow: 9 } } },
       says: 'Slowly, for 1.5 s. 9 requests slow',
     },
     apply(run) {
-      const { impact, curves, requests } = run
-      const lead =
-        impact?.kind === 'sustained' && !hasGapIn(curves, impact)
-          ? textFor('service.slow', { time: seconds(lengthUs(impact)) })
-          : textFor('service.slow.atTimes', { count: outcomesOf(requests).slow })
+      const [worst, lostUs] = [run.worst!, 1000 * run.lostMs!]
+      const isSustained = 2 * worst.lostUs >= lengthUs(worst) && 4 * worst.lostUs >= 3 * lostUs
+      const lead = isSustained
+        ? textFor('service.slow', { time: seconds(lengthUs(worst)) })
+        : textFor('service.slow.atTimes', { count: outcomesOf(run.requests).slow })
       return harm(run, 'slow', lead)
     },
   },
@@ -227,8 +224,8 @@ export function serviceAnswer({
   verdicts = null,
 }: Pick<NarratedRun, 'experiment' | 'measures' | 'isRunning'> &
   Partial<Pick<NarratedRun, 'verdicts'>>): ServiceAnswer {
-  const impact = measures?.impact ?? null
-  const outage = measures && mainOutage(measures)
+  const worst = measures?.worst ?? null
+  const outage = measures && (mainOutage(measures) ?? longestOf(measures.outages))
   return {
     ...(measures === null
       ? { state: 'unknown', lead: textFor('service.unknown'), detail: null }
@@ -239,8 +236,8 @@ export function serviceAnswer({
     ...(measures?.requests ?? { ...noRequests, reads: noRequests, writes: noRequests, refusal: null }),
     deadlineMs: measures?.deadlineMs ?? null,
     ...(outage && { outage }),
-    period: impact && { fromUs: impact.fromUs, untilUs: impact.untilUs, isOpen: impact.isOpen },
-    clients: impact?.clients ?? [],
+    period: worst && { fromUs: worst.fromUs, untilUs: worst.untilUs, isOpen: worst.isOpen },
+    clients: worst?.stranded?.clients ?? [],
     ...(measures?.processorWaits && { excused: measures.processorWaits.excused }),
   }
 }
@@ -264,7 +261,7 @@ function statementOf(
   // With the traffic off, the curve has no outage for a cluster that is down at the end.
   const lost = measures.quorum?.at(-1)?.state === 'lost' ? timesOf(measures.quorum, 'lost').slice(-1) : []
   const isUnstated =
-    !isRunning && !shownOutages(run).at(-1)?.isOpen && lost.some((span) => hasGapIn(run.curves, span))
+    !isRunning && !run.outages.at(-1)?.isOpen && lost.some((span) => hasGapIn(run.curves, span))
   if (!isUnstated || !isQuorumKnown({ experiment, info }, lost)) return statement
   return {
     ...statement,
@@ -272,12 +269,10 @@ function statementOf(
   }
 }
 
-/** The longest, unless this computer's stalls may have caused that. */
-function mainOutage(measures: Measures): Downtime | undefined {
-  const { impact, processorWaits } = measures
-  const all = shownOutages(measures)
-  const unexcused = processorWaits?.excused && impact ? overlapping(all, impact) : all
-  return longestOf(unexcused)
+/** The longest outage of the worst period, unless most of its loss is of another kind. */
+export function mainOutage({ worst, outages }: Measures): Outage | undefined {
+  if (worst === null || !isMostlyOutage(worst, outages)) return undefined
+  return longestOf(overlapping(outages, worst))
 }
 
 function openText(key: string, { fromUs, untilUs }: Span, { isRunning }: MeasuredService): CatalogueText {
@@ -289,10 +284,10 @@ function openText(key: string, { fromUs, untilUs }: Span, { isRunning }: Measure
 
 /** Says before the detail when no request succeeded, or none for some keys. The lead has already dated what it has `stated`. */
 function withOutages(run: MeasuredService, detail: CatalogueText, stated?: Span): CatalogueText {
-  const all = shownOutages(run)
+  const all = run.outages
   const ended = all.filter(({ isOpen }) => !isOpen)
   const open = all.filter((outage) => outage.isOpen && outage !== stated)
-  const keySpans = run.curves?.unservedKeys?.filter((span) => span !== stated) ?? []
+  const keySpans = run.unservedKeys?.filter((span) => span !== stated) ?? []
   // Keys that are still unserved at the end matter more than a longer time that is over.
   const keys =
     keySpans.findLast(({ untilUs }) => untilUs === run.quorum?.at(-1)?.untilUs) ?? longestOf(keySpans)
@@ -301,7 +296,6 @@ function withOutages(run: MeasuredService, detail: CatalogueText, stated?: Span)
       ? [
           noSuccessText(
             ended,
-            run.impact === null ? 'service.down' : 'service.noSuccess',
             all.some((outage) => outage.isOpen && outage === stated),
           ),
         ]
@@ -312,14 +306,13 @@ function withOutages(run: MeasuredService, detail: CatalogueText, stated?: Span)
   ].reduce((first, second) => textFor('why.sentences', { first, second }))
 }
 
-/** If no request was harmed, only the nodes' state shows the outages, and `key` says so. */
-function noSuccessText(outages: readonly Span[], key: string, followsOpen: boolean): CatalogueText {
+function noSuccessText(outages: readonly Span[], followsOpen: boolean): CatalogueText {
   return outages.length > namedMax
-    ? textFor(`${key}.many`, {
-        count: outages.length,
-        period: periodOf(longestOf(outages)!),
+    ? textFor('service.noSuccess.many', { count: outages.length, period: periodOf(longestOf(outages)!) })
+    : textFor('service.noSuccess', {
+        periods: textList(outages.map(periodOf)),
+        place: followsOpen ? 'next' : 'first',
       })
-    : textFor(key, { periods: textList(outages.map(periodOf)), place: followsOpen ? 'next' : 'first' })
 }
 
 function keysText(key: string, { keys, ...span }: UnservedKeys): CatalogueText {
@@ -337,19 +330,17 @@ function periodOf({ fromUs, untilUs }: Span): CatalogueText {
 /** The requests, and a wait that only a long deadline forgives. */
 function servedDetail(run: MeasuredService): CatalogueText {
   const [tally, wait] = [tallyOf(run), forgivenWait(run)]
-  if (wait === null) return withOutages(run, tally)
+  if (wait === null) return tally
   const values = { tally, client: wait.client, time: seconds(lengthUs(wait)), from: seconds(wait.fromUs) }
-  return withOutages(run, textFor('service.forgivenWait', values))
+  return textFor('service.forgivenWait', values)
 }
 
-/** The slowest request of a run that missed no deadline, if it took far longer than usual and no stated outage explains it. */
-export function forgivenWait(measures: Measures): ClientSpan | null {
-  const { slowestRequest, latencyMs } = shownMeasures(measures)
-  if (slowestRequest === undefined) return null
+/** The slowest request of a run that missed no deadline, if it took far longer than usual. */
+export function forgivenWait({ slowestRequest, latencyMs }: Measures): ClientSpan | null {
   const usualUs = usualLatencyFactorMax * 1000 * (latencyMs?.p50 ?? 0)
-  const outagesUs = overlapping(shownOutages(measures), slowestRequest).map(lengthUs)
-  const explainedUs = longerWaitFactor * Math.max(0, ...outagesUs)
-  return lengthUs(slowestRequest) > Math.max(shortestOutageUs, usualUs, explainedUs) ? slowestRequest : null
+  return slowestRequest && lengthUs(slowestRequest) > Math.max(shortestOutageUs, usualUs)
+    ? slowestRequest
+    : null
 }
 
 /** A lead, followed by other outages, the clients that waited much longer, the requests, and this computer's part. */
@@ -359,19 +350,11 @@ function harm(
   lead: CatalogueText,
   keys?: UnservedKeys,
 ): Statement {
-  const { impact, processorWaits, processorWaitMs = 0 } = run
+  const { worst, processorWaits, processorWaitMs = 0 } = run
   const outage = state === 'outage' || state === 'paused' ? mainOutage(run) : undefined
   let detail = tallyOf(run, state === 'partial' ? run.requests.refusal : null)
-  const longer = impact?.kind === 'clients' ? { ...impact, us: lengthUs(impact) } : impact?.longerWait
-  // The longer wait overlaps the impact, so it lies within this span.
-  const around = (us: number): Span => ({ fromUs: impact!.fromUs - us, untilUs: impact!.untilUs + us })
-  if (
-    outage &&
-    longer &&
-    longer.us > longerWaitFactor * lengthUs(outage) &&
-    !hasGapIn(run.curves, around(longer.us))
-  )
-    detail = textFor('service.longerWait', { wait: waitText(longer.clients, longer.us, run), tally: detail })
+  if (outage && worst?.stranded && worst.stranded.us > longerWaitFactor * lengthUs(outage))
+    detail = textFor('service.longerWait', { wait: waitText(worst.stranded, run), tally: detail })
   if (processorWaits?.excused) {
     const stalls = { seconds: longestWaitSeconds(processorWaitMs), count: processorWaits.excused }
     detail = textFor('service.excused', { ...stalls, tally: detail })
@@ -419,21 +402,13 @@ function withReasons(part: CatalogueText, requests: Requests, refusal: string | 
 }
 
 function waitText(
-  names: readonly string[],
-  us: number,
-  { hasErrors, requests }: MeasuredService,
+  { clients: names, us }: NonNullable<WorstPeriod['stranded']>,
+  { requests }: MeasuredService,
 ): CatalogueText {
   const count = names.length
   const clients = count > namedMax ? textFor('service.clients', { count }) : nameList(names)
   // Even a single client may have waited several times.
-  const { missed } = countsAtEnd(requests)
-  const hasRefusals = outcomesOf(requests).refused > rejectedCount(requests)
-  return textFor(hasErrors || hasRefusals ? 'service.wait.errors' : 'service.wait', {
-    clients,
-    count,
-    missed,
-    time: seconds(us),
-  })
+  return textFor('service.wait', { clients, count, missed: countsAtEnd(requests).missed, time: seconds(us) })
 }
 
 function deadlineText(deadlineMs: number): CatalogueText {

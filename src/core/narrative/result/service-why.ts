@@ -2,9 +2,6 @@
  * The sentences of "Why?" about lost service. They are those of the step that lost most time: the cluster's state and the
  * waits give its mechanism, and re-runs the faults. Without re-runs, the step's moves are named, and no cause is claimed.
  */
-import { overlapUs, type Span } from '../../measure/availability/spans.ts'
-import { shownOutages } from '../../measure/curves/curve-outages.ts'
-import { faultsDuring } from '../../measure/disruption/suspects.ts'
 import { isBackground } from '../../measure/recovery.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { wasSandbox } from '../../workload/workload.ts'
@@ -12,9 +9,8 @@ import type { MeasuredRun } from '../key-figures/figure-source.ts'
 import { nameList } from '../name-list.ts'
 import type { RunWithMoves } from '../step-moves.ts'
 import { faultsBefore, faultSentences } from './blame-statement.ts'
-import { reportedOutage } from './explained-period.ts'
 import { ruleFacts, settingFacts } from './harm-facts.ts'
-import { harmedSteps, worstOf, type HarmedStep } from './harmed-steps.ts'
+import { harmedSteps, worstStep, type HarmedStep } from './harmed-steps.ts'
 import type { ServiceAnswer } from './result.ts'
 import { serviceBlame, type ServiceBlame } from './service-blame.ts'
 import { movesText, stepSentence, waitText } from './step-sentence.ts'
@@ -42,62 +38,40 @@ export function serviceWhy(
   service: ServiceAnswer,
 ): { sentences: CatalogueText[]; hasMechanism: boolean; blamed: ServiceBlame } {
   const steps = harmedSteps(run, run.endUs)
-  const reasoned = reasonedAccount(run, steps, service)
+  const period = run.measures.worst!
+  const step = worstStep(steps, period)
+  const reasoned = step === undefined || step.examples.length === 0 ? null : reasonedAccount(run, step)
   const blamed = serviceBlame(run, service, reasoned !== null && reasoned.mechanism.length > 0)
-  const { period } = blamed.lost
-  const account = reasoned ?? observedAccount(run, steps, period, blamed)
-  const { step, origin, decidingFault, mechanism, evidence } = account
+  const account = reasoned ?? observedAccount(run, step, blamed)
+  const { origin, decidingFault, mechanism, evidence } = account
   const { bug, statement, harm } = blamed
 
   const isUntouched = run.measures.faults.length === 0 && !step?.moves.length
-  const isTested = (span: Span): boolean =>
-    overlapUs(span, period) > 0 &&
-    !(blamed.mixesCauses && shownOutages(run.measures).some((outage) => overlapUs(outage, span) > 0))
   // Blame that leaves out the fault which completed the step's lack is about a milder harm of the same period.
-  const isSameHarm =
-    (step === undefined || isTested(step)) &&
-    (decidingFault === undefined || statement.faults.includes(decidingFault))
+  const isSameHarm = decidingFault === undefined || statement.faults.includes(decidingFault)
   const isBlamed = isUntouched || (blamed.isTested && isSameHarm)
   const faults = isBlamed ? statement.sentences : moveSentences(run, account)
   const others = otherSteps(steps.filter((one) => one !== step && (isBlamed || one.number !== origin)))
-  // Blame for the whole run may name the faults of other steps too, and then follows all of them.
-  const inStep = step === undefined ? [] : faultsDuring(run.measures, step).map(({ fault }) => fault)
-  const isOfStep =
-    !isBlamed || period.untilUs < Infinity || statement.faults.every((id) => inStep.includes(id))
-  const comesFirst = isOfStep || others.length === 0 || mechanism.length === 0
   const sentences = [
     ...mechanism,
     ...(bug?.statement.statements ?? []),
-    ...(comesFirst ? [...faults, ...evidence, ...others] : [...evidence, ...others, ...faults]),
+    ...faults,
+    ...evidence,
+    ...others,
     ...(isBlamed || bug ? [] : ruleFacts(harm)),
   ]
-  if (!wasSandbox(run.experiment)) sentences.push(...settingFacts(harm, blamed.untilUs, sentences))
+  if (!wasSandbox(run.experiment)) sentences.push(...settingFacts(harm, period.untilUs, sentences))
   if (statement.faults.length === 0 && run.measures.processorWaits) sentences.push(textFor('why.stalled'))
   return { sentences, hasMechanism: mechanism.length > 0 || bug !== null, blamed }
 }
 
-/** Null if the run has no reasons for its worst step. */
-function reasonedAccount(
-  run: ExplainedRun,
-  steps: readonly HarmedStep[],
-  service: ServiceAnswer,
-): Account | null {
-  const [step] = worstOf(steps)
-  if (step === undefined || (step.reason === 'unknown' && step.examples.length === 0)) return null
+function reasonedAccount(run: ExplainedRun, step: HarmedStep): Account {
   const { lead, sequel, evidence, origin, decidingFault } = stepSentence(step, run)
-  const outage = reportedOutage(service)
-  // The answer stands beside that about service, and must not be read as the reason of another step's outage.
-  const isElsewhere =
-    outage !== undefined &&
-    overlapUs(step, outage) <= 1000 * run.measures.deadlineMs &&
-    origin > 0 &&
-    steps.some((other) => other.number !== origin && overlapUs(other, outage) > overlapUs(step, outage))
-  const placed = lead && isElsewhere ? textFor('why.inStep', { number: step.number, text: lead }) : lead
   return {
     step,
     origin,
     decidingFault,
-    mechanism: placed === null ? [] : [placed],
+    mechanism: lead === null ? [] : [lead],
     evidence: [...sequel, ...evidence],
   }
 }
@@ -105,11 +79,9 @@ function reasonedAccount(
 /** The cluster's states say what they can about the period of the answer about service. A run of 0.9.0 keeps its wait. */
 function observedAccount(
   { measures }: ExplainedRun,
-  steps: readonly HarmedStep[],
-  period: Span,
+  step: HarmedStep | undefined,
   { observed }: ServiceBlame,
 ): Account {
-  const [step] = [...worstOf(steps.filter((one) => overlapUs(one, period) > 0)), ...worstOf(steps)]
   const { largestWait, lostTime } = measures
   const evidence = lostTime === undefined && largestWait !== undefined ? [waitText(largestWait)] : []
   return { step, origin: step?.number ?? 0, mechanism: observed?.statement.statements ?? [], evidence }

@@ -103,6 +103,7 @@ function leadOf(
     example?.refusal === undefined ? null : textFor('why.lost.refused', { reason: example.refusal })
   switch (reason) {
     case 'unreachable':
+      if (lack?.cause === 'partition' && lack.evidence.role === undefined) return clientText(example!, run)
       if (lack?.cause === 'no-quorum' && lack.evidence.needed !== 1) return missingQuorumText(lack, context)
       return lack?.evidence.role === undefined ? withAbsence : neededNodesText(lack, context)
     case 'timeout':
@@ -160,7 +161,7 @@ function clientText(example: WaitExample, run: RunWithMoves): CatalogueText | nu
   const text = (how: string, node = ''): CatalogueText =>
     textFor('why.client', { how, node, state: blocked?.obstacle ?? '' })
   if (lack?.cause === 'partition' && lack.evidence.role === undefined) return text('cutOff')
-  if (hasOpenBreaker(run, chain, example.atUs)) return text('breaker')
+  if (hasOpenBreaker(run, chain)) return text('breaker')
   if (first?.kind === 'client.withholds') return text('withholds')
   if (first?.kind === 'client.asks') return blocked ? text('absent', blocked.node) : text('lost')
   if (lack?.cause === 'pinned-clients' || (first?.kind === 'client.stays' && !followsRedirects))
@@ -172,19 +173,12 @@ function clientText(example: WaitExample, run: RunWithMoves): CatalogueText | nu
 }
 
 /** A request that its client holds back reaches no node, so no wait shows why. */
-function hasOpenBreaker(
-  { measures, experiment }: RunWithMoves,
-  chain: WaitChain | null,
-  atUs: number,
-): boolean {
+function hasOpenBreaker({ experiment }: RunWithMoves, chain: WaitChain | null): boolean {
   const { policy, targeting } = experiment.workload
   // Nothing else keeps such a client from following a redirect.
   if (chain?.[0]!.kind === 'client.stays')
     return policy.breaker !== null && policy.retries > 0 && targeting !== 'home'
-  return measures.disruptions.some(
-    ({ fromUs, untilUs, evidence }) =>
-      fromUs <= atUs && atUs <= untilUs && evidence.activities?.includes('open-breaker'),
-  )
+  return chain?.[0]!.kind === 'client.withholds' && policy.breaker !== null && policy.bulkhead === null
 }
 
 /** A Byzantine node may send what one node waits for and mislead another, so neither a state nor a wait shows it. */
@@ -227,20 +221,20 @@ function failoverIn(
  * answer between them.
  */
 function byzantineFailover(atUs: number, measures: Measures, context: LackContext): CatalogueText | null {
-  const { leaders, stalls } = measures
+  const { leaders, outages } = measures
   const lieOf = (index: number): Measures['faults'][number] | undefined =>
     liesAt(atUs, measures).find(({ targets }) => targets.some((node) => node === leaders[index]?.node))
-  const stall = stalls.find(({ fromUs, untilUs }) => fromUs <= atUs && atUs <= untilUs)
-  const beganInStall = (index: number): boolean => {
+  const outage = outages.find(({ fromUs, untilUs }) => fromUs <= atUs && atUs <= untilUs)
+  const beganInOutage = (index: number): boolean => {
     const timeUs = leaders[index]?.timeUs
-    return stall !== undefined && timeUs !== undefined && stall.fromUs <= timeUs && timeUs <= stall.untilUs
+    return outage !== undefined && timeUs !== undefined && outage.fromUs <= timeUs && timeUs <= outage.untilUs
   }
 
   let first = leaders.findLastIndex(({ timeUs }) => timeUs <= atUs)
   if (lieOf(first) === undefined) return null
   let next = first + 1
-  while (beganInStall(first) && lieOf(first - 1) !== undefined) first--
-  while (beganInStall(next + 1) && lieOf(next) !== undefined) next++
+  while (beganInOutage(first) && lieOf(first - 1) !== undefined) first--
+  while (beganInOutage(next + 1) && lieOf(next) !== undefined) next++
 
   const [leader, successor] = [leaders[first]!, leaders[next]]
   const loss = lossText(leader.node, 'byzantine', context)

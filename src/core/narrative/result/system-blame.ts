@@ -1,5 +1,5 @@
 /** Names the faults of a real system. Nothing is known of how it works, so they are named only by their time. */
-import type { Impact } from '../../measure/availability/impact.ts'
+import type { Span } from '../../measure/availability/spans.ts'
 import { faultsDuring } from '../../measure/disruption/suspects.ts'
 import type { FaultReport, Measures } from '../../measure/measures.ts'
 import { killingFaults } from '../../model/fault.ts'
@@ -12,18 +12,10 @@ import type { BlameStatement } from './blame-statement.ts'
 /** A fault may lose the writes that were acknowledged this shortly before it, and not yet replicated. */
 const replicationLagUs = 200_000
 
-/** Names the faults of the period that the answer about service gives, or else those of every disruption. */
-export function systemServiceStatement(measures: Measures, impact: Impact): BlameStatement {
-  const isOnePeriod = impact.kind === 'outage' || impact.kind === 'sustained' || impact.kind === 'clients'
-  const periods = isOnePeriod ? [impact] : [impact, ...measures.disruptions]
-  const active = new Set(periods.flatMap((period) => faultsDuring(measures, period)))
-  const reports = measures.faults.filter((report) => active.has(report))
-  return coincidence(
-    'during',
-    reports,
-    measures,
-    textFor('system.why.noneDuring', { period: periodText(impact) }),
-  )
+/** Names the faults of the worst period. */
+export function systemServiceStatement(measures: Measures, period: Span): BlameStatement {
+  const whenNone = textFor('system.why.noneDuring', { period: periodText(period) })
+  return coincidence('during', faultsDuring(measures, period), measures, whenNone)
 }
 
 /** A real system cannot be re-run without its faults, but the time before them is such a run. */

@@ -1,7 +1,9 @@
 /** Answers "Why?" about the data or, if that was not damaged, about the service: first the mechanism, then the faults. */
-import { lostParts, timeByReason } from '../../measure/availability/lost-parts.ts'
-import { shownOutages } from '../../measure/curves/curve-outages.ts'
-import { dataSuspects } from '../../measure/disruption/suspects.ts'
+import { leadingNotes } from './quotations.ts'
+import { blockedSources } from '../../model/results/wait-chain.ts'
+import { chainText } from '../wait-text.ts'
+import { lostParts, timeByReason } from '../../measure/account/lost-parts.ts'
+import { dataSuspects, mainDisruption } from '../../measure/disruption/suspects.ts'
 import type { Measures } from '../../measure/measures.ts'
 import { outsideChanges } from '../../model/fault.ts'
 import { inferredBlame, type DataRemainder } from '../../model/results/blame.ts'
@@ -20,8 +22,7 @@ import {
 import { damageRules, withMissedWrite } from './data-mechanism.ts'
 import { besideTwin, moveFacts, rerunRules, ruleFacts, settingFacts } from './harm-facts.ts'
 import { switchedOff } from './moves-in-force.ts'
-import { releasedKeys } from './released-why.ts'
-import type { DataAnswer, Mechanism, Result, ServiceAnswer, WhyAnswer } from './result.ts'
+import type { DataAnswer, Mechanism, Result, ServiceAnswer, StatedWait, WhyAnswer } from './result.ts'
 import { firstStatement, type Chosen } from './rule.ts'
 import { forgivenWait } from './service-answer.ts'
 import { serviceWhy, type ExplainedRun } from './service-why.ts'
@@ -67,8 +68,8 @@ function explanation(run: ExplainedRun, { data, service }: Pick<Result, 'data' |
     return unknownAnswer([textFor('why.unknown'), textFor('why.overloaded')])
   if (service.state === 'unknown') return unknownAnswer([textFor('why.unknown'), textFor('why.unmeasured')])
   if (service.state === 'served') return survivalExplanation(run)
-  return isRealSystem && measures.impact !== null
-    ? answerOf(null, systemServiceStatement(measures, measures.impact))
+  return isRealSystem && measures.worst !== null
+    ? answerOf(null, systemServiceStatement(measures, measures.worst))
     : serviceExplanation(run, service)
 }
 
@@ -109,7 +110,36 @@ function dataExplanation(run: MeasuredRun, data: DataAnswer, untilUs: number): E
 
 function serviceExplanation(run: ExplainedRun, service: ServiceAnswer): Explanation {
   const { sentences, hasMechanism, blamed } = serviceWhy(run, service)
-  return { ...answerOf(null, { ...blamed.statement, sentences }), hasMechanism, ...releasedKeys(blamed) }
+  const { cause = 'unexplained', affects } = mainDisruption(run.measures) ?? {}
+  const found = blamed.bug ?? blamed.observed
+  const wait = statedWait(run.measures)
+  const isFenced = leadingNotes(run.measures)[0]?.note === 'fenced'
+  const stated = isFenced ? 'fencedRequests' : cause === 'unexplained' || cause === 'recovery' ? null : cause
+  const ofClients =
+    affects !== 'clients'
+      ? null
+      : cause === 'partition'
+        ? 'stranded-clients'
+        : run.experiment.workload.targeting === 'home'
+          ? 'pinned-clients'
+          : null
+  return {
+    ...answerOf(null, { ...blamed.statement, sentences }),
+    hasMechanism,
+    rule: found?.rule ?? ofClients ?? (wait && 'wait'),
+    cause: found?.statement.cause ?? stated,
+    wait,
+  }
+}
+
+/** The run's largest wait, if its example lies in the worst period. */
+function statedWait({ largestWait, worst }: Measures): StatedWait | null {
+  if (largestWait === undefined || largestWait.atUs < worst!.fromUs || largestWait.atUs > worst!.untilUs)
+    return null
+  const { chain, ...example } = largestWait
+  const { kind, rule } = chain.at(-1)!
+  const sources = blockedSources(chain).map(({ node, obstacle }) => ({ node, obstacle }))
+  return { node: chain[0]!.node, text: chainText(chain), sources, kind, rule, ...example }
 }
 
 function survivalExplanation(run: MeasuredRun): Explanation {
@@ -128,7 +158,7 @@ function harmlessKey(measures: Measures): string {
   if (measures.faults.length === 0) return 'why.noFaults'
   if (forgivenWait(measures) !== null) return 'why.withinDeadline'
   const hasLacked = measures.quorum?.some(({ state }) => state === 'lost' || state === 'partial')
-  return hasLacked || shownOutages(measures).length > 0 ? 'why.unfelt' : 'why.nothing'
+  return hasLacked ? 'why.unfelt' : 'why.nothing'
 }
 
 /** The first sentence is the lead, and all others are the detail. */

@@ -2,7 +2,7 @@
  * Finds the kind of wait in which the late requests of a period spent most of their time. Programs read it as `why.wait`,
  * whose meaning a release has fixed. The drawings and sentences of a run with reasons do not use it.
  */
-import { totalClientUs } from '../../measure/availability/lost-parts.ts'
+import { totalClientUs } from '../../measure/account/lost-parts.ts'
 import type { Span } from '../../measure/availability/spans.ts'
 import {
   blockedSources,

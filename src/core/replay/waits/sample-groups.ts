@@ -3,7 +3,7 @@
  * sample stands for a slice of time.
  */
 import { groupBy } from '../../base/group-by.ts'
-import { totalClientUs } from '../../measure/availability/lost-parts.ts'
+import { totalClientUs } from '../../measure/account/lost-parts.ts'
 import { blockedSources, type WaitChain } from '../../model/results/wait-chain.ts'
 
 interface WaitSample {

@@ -1,5 +1,5 @@
 /** Reduces the samples of a profile to what a run stores, whose size does not grow with the run. */
-import { totalClientUs, timeByReason } from '../../measure/availability/lost-parts.ts'
+import { totalClientUs, timeByReason } from '../../measure/account/lost-parts.ts'
 import { countBefore, type Span } from '../../measure/availability/spans.ts'
 import type { ClusterHistory } from '../../measure/disruption/cluster-history.ts'
 import type { ClusterState } from '../../measure/disruption/cluster-states.ts'

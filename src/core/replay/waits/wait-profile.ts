@@ -40,7 +40,7 @@ interface PointSample extends ReasonedWait {
 
 /** A sample with its part of the request's duration. */
 export interface Sample extends Span, PointSample {
-  /** The time that the client lost. A request that fails early counts as a whole deadline, and its last sample gets the rest. */
+  /** Its weight among the reasons. A request that fails early counts as a whole deadline, and its last sample gets the rest. */
   readonly clientUs: number
 }
 

@@ -22,7 +22,7 @@ export interface ReasonedWait {
   readonly chain: WaitChain | null
   /** For `unreachable`, the need that the cluster's state does not meet. */
   readonly unmet?: Need
-  /** For `client`, set if it has no link to any node that could serve it. */
+  /** For `unreachable`, set if the client has no link to any node that could serve it. */
   readonly isCutOff?: true
 }
 
@@ -94,7 +94,7 @@ export function reasonAt(traced: TracedRequest, ownChain: WaitChain | null, mome
   }
 
   if (!servers.some((node) => connectivity.areLinked(request.client, node)))
-    return { ...own, reason: 'client', isCutOff: true }
+    return { ...own, reason: 'unreachable', isCutOff: true }
   if (ownChain === null || isClientWait(ownChain) || servers.includes(ownChain[0]!.node)) return own
   // The client is with another node. That is in order if this node has passed the request on, or serves it as a follower.
   const [passedOn] = waitsAt(servers).filter(({ reason }) => reason !== 'client')

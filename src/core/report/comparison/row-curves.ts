@@ -80,7 +80,7 @@ export function rowCurves(curves: MeanCurves, setup: RowCurveSetup): Markup {
     const right =
       served.find((one) => one.left >= dip.right && one.value > level)?.left ?? served.at(-1)!.right
     const { runs: count, meanUs } = curves.outage
-    const time = measureValue('answerGapMsMax', meanUs / 1000)
+    const time = measureValue('longestOutageMs', meanUs / 1000)
     const text = say(count === curves.runs ? 'comparison.outage' : 'comparison.outage.some', {
       time,
       count,

@@ -68,7 +68,7 @@ const wideWidthMin = 1000
 /** The measures that have no figure of their own, by the column in which they are given if the headline names them. */
 const otherMeasures: { readonly [column in Column]: readonly (RankedMeasure & ComparedMetric)[] } = {
   data: ['staleReads'],
-  service: ['refusedShare', 'failoverMs', 'answerGapMsMax'],
+  service: ['refusedShare', 'failoverMs', 'longestOutageMs'],
   cost: ['falseSuspicions', 'detectionMsMean', 'keysMovedShare'],
 }
 
@@ -193,7 +193,7 @@ function lateStartTexts({ curves }: ComparisonRow, own: ComparisonRow): Catalogu
   )
   if (startUs === undefined || ownUs === undefined || startUs - ownUs < lateShareMin * curves!.endUs)
     return []
-  return [textFor('comparison.row.lateStart', { time: measureValue('answerGapMsMax', startUs / 1000) })]
+  return [textFor('comparison.row.lateStart', { time: measureValue('longestOutageMs', startUs / 1000) })]
 }
 
 /** `Seed 3: 76.8 %, stale reads` */

@@ -2,7 +2,6 @@
 import { remedyText, remedyWording, searchText } from '../../comparison/remedy-text.ts'
 import { upperInitial } from '../../comparison/setting-label.ts'
 import { finiteValue, metrics, type MetricName } from '../../measure/metrics.ts'
-import { shownMeasures } from '../../measure/shown-measures.ts'
 import { questions } from '../../narrative/result/result-text.ts'
 import { formatSummaryLine, serviceWhyOf } from '../../narrative/run-summary.ts'
 import { ruleWarnings } from '../../narrative/untested-rule.ts'
@@ -112,7 +111,7 @@ function testedChange({ document: { remedies, experiment } }: RunColumn, languag
 function figureRows(language: Language): RowSource[] {
   const say = wording(language)
   const valueOf = (id: MetricName, { page }: RunColumn): string => {
-    const value = finiteValue(id, shownMeasures(page.measures))
+    const value = finiteValue(id, page.measures)
     return value === null ? '' : formatText(quantity(value, metrics[id].unit), language)
   }
   const worded = (key: string, id: MetricName, run: RunColumn, rest = {}): string =>

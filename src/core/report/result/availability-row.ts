@@ -1,8 +1,7 @@
 /** The chart's curve of availability, with the user's own requests below it. */
-import { common, lengthUs, outside, totalUs, type Span } from '../../measure/availability/spans.ts'
+import { common, lengthUs, type Span } from '../../measure/availability/spans.ts'
 import { meanStep, type ClientStep } from '../../measure/curves/steps.ts'
 import type { Measures } from '../../measure/measures.ts'
-import { shownAvailability } from '../../measure/shown-measures.ts'
 import { operationText } from '../../model/display/operation-text.ts'
 import { isOwnClient } from '../../model/identity.ts'
 import { isOwnRequest } from '../../model/intervention.ts'
@@ -29,7 +28,7 @@ import {
 } from './curve-plot.ts'
 import { element, label, path, steps, type Content } from './markup.ts'
 import { drawLimits, limitHeight } from './series-rows.ts'
-import { withoutQuorum, zeroNames } from './zero-names.ts'
+import { zeroNames } from './zero-names.ts'
 
 /** A percentage, and the time that it covers. */
 type Figure = readonly [value: string, of: string]
@@ -43,7 +42,6 @@ interface OwnRequest {
 const ownHeight = 12
 const spacerHeight = 6
 const ownLabelWidthMax = 280
-const footnoteHeight = 14
 const visibleShareMin = 0.05
 const notesMax = 30
 
@@ -61,14 +59,9 @@ export function availabilityRow(
   const own = marksOwn ? ownRequestsOf(run, frame) : []
   const limits = run.limits?.filter(({ row }) => row === 'availability') ?? []
   const stretches = stretchesOf(curve, untilUs)
-  const isOverstated = !isRunning && measures !== null && overstates(measures, stretches, untilUs)
-  const figure =
-    isOverstated || restsOnGaps(measures, stretches, untilUs) ? null : figureOf(run, frame, options)
-  const hasFootnote = isOverstated && !options.isCompact
+  const figure = figureOf(run, frame, options)
   const above = limitHeight * limits.length
-  const below =
-    ((isRunning && marksOwn) || own.length > 0 ? ownHeight : spacerHeight) +
-    (hasFootnote ? footnoteHeight : 0)
+  const below = (isRunning && marksOwn) || own.length > 0 ? ownHeight : spacerHeight
   const [min, preferred, max] = curveHeights(options, above + below)
   return {
     // A small legend may reach down beside the user's requests.
@@ -89,7 +82,6 @@ export function availabilityRow(
         measures && zeroNames({ measures, stretches, shown, untilUs }, plot, frame),
         measures && notes(measures, stretches, plot, frame, untilUs, startupKey(run)),
         drawLimits(limits, frame, { x: (us) => frame.x(us), y: (value) => plot.y(value / 100), area }, top),
-        hasFootnote && label('soft', frame.left, top + height + 2, frame.text('chart.served.unnoticed')),
         ownMarks(own, frame, plot.bottom + 11),
       ]
     },
@@ -109,9 +101,8 @@ function figureOf(run: ChartRun, frame: ChartFrame, { isRunning, untilUs }: Curv
   if (measures?.curves === undefined || measures.curves.served.length === 0) return null
   const { served, settledUs = Infinity } = measures.curves
   if (isRunning && settledUs <= served[0]!.fromUs) return null
-  const share = shownAvailability(measures)
-  // The curve also falls without a leader while nobody asks, which the figure does not count.
-  if (share === null || (isRunning && share === 1 && served.some(({ value }) => value === 0))) return null
+  const share = measures.availability
+  if (share === null) return null
   const startUs = measures.startupMs === null ? served[0]!.fromUs : 1000 * measures.startupMs
   // A fault that ends during start-up leaves no trace in the figure.
   const hidesFault = measures.faults.some((fault) => (fault.untilUs ?? Infinity) <= startUs)
@@ -159,32 +150,6 @@ function legend(
     label('soft', 0, top + 33, frame.text('chart.served')),
     figure('figure', top + 60),
     measures && label('soft', 0, top + 78, deadline),
-  )
-}
-
-/** The figure also covers the time in which nobody asked. Whether that makes it differ visibly from the curve. */
-function restsOnGaps(
-  measures: Measures | null,
-  stretches: readonly Stretch<ClientStep>[],
-  untilUs: number,
-): boolean {
-  const mean = meanIn(stretches, { fromUs: 0, untilUs }) ?? 0
-  const hasGap = stretches.some(({ value }) => value === null)
-  return hasGap && Math.abs((measures?.availability ?? mean) - mean) > visibleShareMin
-}
-
-/** Whether the run's figure counts a visible time without a quorum as served, because few clients asked in it. */
-function overstates(measures: Measures, stretches: readonly Stretch<ClientStep>[], untilUs: number): boolean {
-  const { availability, stalls, quorum, curves } = measures
-  if (availability === null) return false
-  const unnoticedShare = (spans: readonly Span[]): number =>
-    totalUs(spans.flatMap((span) => outside(stalls, span))) / untilUs
-  const zeros = stretches.filter(({ value }) => value === 0)
-  const excess = availability - (meanIn(stretches, { fromUs: 0, untilUs }) ?? 1)
-  const gaps = (curves?.noQuorum ?? []).filter((span) => span.untilUs > (stretches[0]?.fromUs ?? 0))
-  return (
-    Math.min(Math.max(0, excess), unnoticedShare(withoutQuorum(zeros, quorum))) + unnoticedShare(gaps) >
-    visibleShareMin
   )
 }
 

@@ -1,6 +1,5 @@
 /** Lays out the chart of a run: the chosen rows on one time axis. */
 import { sum, ticks as roundTicks } from 'd3-array'
-import { drawnCounts } from '../../measure/availability/request-counts.ts'
 import { unreachable } from '../../base/unreachable.ts'
 import { union, type Span } from '../../measure/availability/spans.ts'
 import type { Language } from '../../text/language.ts'
@@ -438,7 +437,7 @@ export function descriptionOf(
   frame: ChartFrame,
   verdict: VerdictLine | null,
 ): string {
-  const { onTime = 0, slow = 0, unanswered = 0 } = measures ? drawnCounts(measures.requests) : {}
+  const { onTime = 0, slow = 0, unanswered = 0 } = measures?.requests ?? {}
   const rows = ids.map((id) => frame.text(`chart.row.${id}`)).join(frame.text('metric.comma'))
   const count = faults.filter(({ marks }) => marks === undefined).length
   const chart = frame.text(attempt ? 'chart.description.onCall' : 'chart.description', {

@@ -2,10 +2,11 @@
 import { sum } from 'd3-array'
 import {
   lostParts,
+  requestParts,
   timeByReason,
   totalClientUs,
   type LostPart,
-} from '../../measure/availability/lost-parts.ts'
+} from '../../measure/account/lost-parts.ts'
 import type { Span } from '../../measure/availability/spans.ts'
 import type { Measures } from '../../measure/measures.ts'
 import { groupBy } from '../../base/group-by.ts'
@@ -32,7 +33,7 @@ const labelDistanceMin = 60
 /** The parts that the frame shows. Null if none has a reason: the requests then keep the colour of their outcome. */
 export function shownParts(measures: Measures | null, frame: ChartFrame): LostPart[] | null {
   if (measures?.lostTime === undefined) return null
-  const parts = lostParts(measures).filter((part) => frame.shows(part))
+  const parts = requestParts(measures).filter((part) => frame.shows(part))
   return parts.some(({ reason }) => reason !== 'unknown') ? parts : null
 }
 
@@ -110,8 +111,8 @@ function joined(boxes: readonly Box[]): Box[] {
 }
 
 /** Every colour with its share of the lost time, the largest first. A short line drops its title, and then the shares. */
-export function reasonKey(parts: readonly LostPart[], frame: ChartFrame, top: number): Content {
-  const totals = timeByReason(parts)
+export function reasonKey(measures: Measures, frame: ChartFrame, top: number): Content {
+  const totals = timeByReason(lostParts(measures).filter((part) => frame.shows(part)))
   const names = totals.map(({ reason }) => frame.text(`chart.reason.${reason}`))
   const shares = totals.map(({ clientUs }, i) => {
     const percent = Math.round((100 * clientUs) / totalClientUs(totals))

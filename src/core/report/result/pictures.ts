@@ -2,7 +2,6 @@
 import { greatest } from 'd3-array'
 import { driverCapabilities } from '../../experiment/experiment.ts'
 import { common, lengthUs, overlapping, overlapUs, type Span } from '../../measure/availability/spans.ts'
-import { shownOutages } from '../../measure/curves/curve-outages.ts'
 import type { Measures } from '../../measure/measures.ts'
 import type { DiskTable, Subject } from '../../model/display/disk-table.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
@@ -149,7 +148,7 @@ function harmIn(
   const { misses } = measures.series.requests
   if (misses === undefined) {
     // So many requests are not listed.
-    const outage = greatest(overlapping(shownOutages(measures), period), (span) => overlapUs(span, period))
+    const outage = greatest(overlapping(measures.outages, period), (span) => overlapUs(span, period))
     return outage === undefined ? null : { atUs: middleUs(common(outage, period)) }
   }
   // A request that was overdue before the move is the harm of an earlier step.

@@ -1,14 +1,12 @@
 /** The chart's requests: a brick for each or, if they are too many, stacked areas. Late ones have the colours of their reasons. */
+import { couldServeIn } from '../../measure/disruption/quorum-track.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { couldServeIn, shownOutages } from '../../measure/curves/curve-outages.ts'
 import type { RequestCounts, RequestState } from '../../measure/availability/answer.ts'
-import { drawnCounts, outcomesOf, type Requests } from '../../measure/availability/request-counts.ts'
+import { outcomesOf, type Requests } from '../../measure/availability/request-counts.ts'
 import type { ListedMiss } from '../../measure/availability/request-log.ts'
-import type { LostPart } from '../../measure/availability/lost-parts.ts'
+import type { LostPart } from '../../measure/account/lost-parts.ts'
 import type { Span } from '../../measure/availability/spans.ts'
-import { hasGapIn } from '../../measure/curves/steps.ts'
 import type { Measures } from '../../measure/measures.ts'
-import { shownAvailability } from '../../measure/shown-measures.ts'
 import { percent } from '../../protocol/_parts/key-figure.ts'
 import { toneOfOutage } from '../../narrative/result/result-text.ts'
 import { seconds } from '../../narrative/result/service-answer.ts'
@@ -93,7 +91,7 @@ export function requestStacks(measures: Measures | null, frame: ChartFrame, only
     return { onTime, slow: waitingIn('slow'), unanswered: waitingIn('unanswered') }
   })
   const peak = Math.max(0, ...counts.map(({ onTime, slow, unanswered }) => onTime + slow + unanswered))
-  const served = frame.columns.map((column) => servedPart(column, measures.downtimes, frame))
+  const served = frame.columns.map((column) => servedPart(column, measures.outages, frame))
   const waiting = frame.columns.map((column) => waitingPart(column, misses ?? [], frame))
   const stacks = { counts, served, waiting, parts: shownParts(measures, frame) }
   if (misses === undefined || peak > brickRowsMax) return { ...stacks, bricks: null, peak }
@@ -190,7 +188,7 @@ export function requestRow(
         hasBricks
           ? drawBricks(stacks, frame, bottom - 1, unit, isRunning)
           : drawAreas(stacks, frame, bottom - 1, unit, room),
-        parts && reasonKey(parts, frame, place.top),
+        parts && reasonKey(measures!, frame, place.top),
         path('axis', steps`M${frame.left} ${bottom + 0.5}H${frame.right}`),
         measures &&
           isAnnotated &&
@@ -226,7 +224,7 @@ export function lateRow(measures: Measures | null, frame: ChartFrame): ChartRow 
       const [bottom, room] = [top + given, given - keyHeight]
       const unit = Math.min(lateBrickHeight, room / peak)
       return [
-        reasonKey(parts, frame, top),
+        reasonKey(measures!, frame, top),
         bricks === null
           ? drawAreas(stacks, frame, bottom, unit, room)
           : drawBricks(stacks, frame, bottom, unit, false),
@@ -379,18 +377,17 @@ function annotations(
   peak: number | null,
   startKey: string,
 ): Content {
-  const { impact, startupMs, series } = measures
-  const downtimes = shownOutages(measures)
+  const { worst, startupMs, series, outages } = measures
   const startup = { fromUs: 0, untilUs: (startupMs ?? 0) * 1000 }
   const startupWindows = Math.floor(startup.untilUs / series.windowUs)
   const { slow, unanswered } = series.requests
   const hasStartup = sumIn(slow, 0, startupWindows) + sumIn(unanswered, 0, startupWindows) > 0
-  const periods = hasStartup ? [startup, ...downtimes] : downtimes
+  const periods = hasStartup ? [startup, ...outages] : outages
   const line = new LabelLine(frame.left, frame.right)
-  const [longest, ...shorter] = downtimes.toSorted((a, b) => b.untilUs - b.fromUs - (a.untilUs - a.fromUs))
+  const [longest, ...shorter] = outages.toSorted((a, b) => b.untilUs - b.fromUs - (a.untilUs - a.fromUs))
   const timeOf = ({ fromUs, untilUs }: Span) => seconds(untilUs - fromUs)
   const bracket = (span: Span, tone: Tone, text: string): Content => {
-    if (!frame.shows(span) || (span === impact && hasGapIn(measures.curves, span))) return null
+    if (!frame.shows(span)) return null
     const [from, until] = [frame.x(span.fromUs), frame.x(span.untilUs)]
     const width = textWidth(text, smallBold)
     // A label over another bracket would be read as its length. That of the longest outage is never left out.
@@ -408,7 +405,7 @@ function annotations(
       x !== null && label(`toned haloed tone-${tone}${tone === 'unknown' ? '' : ' strong'}`, x, y - 6, text),
     ]
   }
-  const { clients = [] } = impact ?? {}
+  const { clients = [], us = 0 } = worst?.stranded ?? {}
   const scale = peak === null ? '' : peakText(peak, frame)
   const outage = (span: Span): Content =>
     bracket(
@@ -420,12 +417,12 @@ function annotations(
     )
   const main = longest && outage(longest)
   const brackets = [
-    impact?.kind === 'clients' &&
-      clients.length === 1 &&
+    clients.length === 1 &&
+      main === undefined &&
       bracket(
-        impact,
-        toneOfOutage(measures, impact),
-        frame.text('page.waited', { client: clients[0]!, time: timeOf(impact) }),
+        worst!,
+        toneOfOutage(measures, worst!),
+        frame.text('page.waited', { client: clients[0]!, time: seconds(us) }),
       ),
     main,
     shorter.slice(0, bracketsMax).map(outage),
@@ -445,7 +442,7 @@ function peakText(peak: number, frame: ChartFrame): string {
 }
 
 function briefLegend(measures: Measures | null, frame: ChartFrame, y: number): Content {
-  const availability = measures && shownAvailability(measures)
+  const availability = measures?.availability ?? null
   return [
     frame.title('requests', y - 2),
     availability !== null && frame.subtitle('chart.availability', y + 15, { percent: percent(availability) }),
@@ -470,7 +467,7 @@ function legend(
     element('tspan', { class: 'soft', dx: 6 }, unit),
   )
   if (measures === null) return frame.legend(heading)
-  const requests = drawnCounts(measures.requests)
+  const { requests } = measures
   return frame.legend(
     heading,
     requestStates.map((state, i) => {
@@ -494,13 +491,13 @@ const legendInset = 40
 function markName(state: RequestState, requests: Requests, frame: ChartFrame): string {
   const name = frame.text(`page.state.${state}`)
   if (state === 'unanswered')
-    return drawnCounts(requests).unanswered === outcomesOf(requests).unanswered
+    return requests.unanswered === outcomesOf(requests).unanswered
       ? name
       : frame.text('page.requests.noResult')
   const count = requests.rejected?.[state] ?? 0
   if (count === 0) return name
   const counted = frame.text('page.requests.aborted', { name, count })
-  const line = counted + drawnCounts(requests)[state].toLocaleString(frame.language)
+  const line = counted + requests[state].toLocaleString(frame.language)
   const fits = textWidth(line, { size: 13 }) <= frame.left - legendInset
   return fits ? counted : frame.text(`page.requests.answers.${state}`)
 }

@@ -3,7 +3,6 @@ import type { FailureProbability } from '../../debug/turning-point.ts'
 import type { Span } from '../../measure/availability/spans.ts'
 import { wilsonInterval } from '../../measure/interval.ts'
 import type { Measures } from '../../measure/measures.ts'
-import { shownMeasures } from '../../measure/shown-measures.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import { formatText } from '../../text/format.ts'
 import { small, textWidth } from '../../text/text-width.ts'
@@ -94,7 +93,7 @@ export function latencyRow(measures: Measures | null, frame: ChartFrame): ChartR
       if (measures === null) return frame.title('latency', titleY)
       const scales = scalesOf(axis, frame, place)
       const y = Math.round(scales.y(deadlineMs)) + 0.5
-      const { latencyMs } = shownMeasures(measures)
+      const { latencyMs } = measures
       const deadline = textFor('story.milliseconds', { value: deadlineMs })
       return [
         frame.title('latency', titleY),

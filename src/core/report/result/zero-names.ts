@@ -1,7 +1,7 @@
 /**
  * Labels the zeros of the availability curve: the periods in which no request is answered on time.
  *
- * A zero, or a part of one, is an outage if the cluster was down or had stopped answering; `curve-outages.ts` decides
+ * A zero, or a part of one, is an outage if the cluster was down or had stopped answering; `account/outages.ts` decides
  * that. An outage is labelled with its length. In any other zero the cluster was just slow, or stopped only briefly, and
  * the label says that there was no quorum or that nobody was served. A label is never placed over a zero that it does not
  * describe.
@@ -9,11 +9,11 @@
  * `plot.note(classes, text, span, room)` draws a label within `span`, or else beside it within `room`. It returns null if
  * the label fits nowhere. A drawn label takes its place away from later ones, so the order of the calls is their priority.
  */
+import type { Outage } from '../../measure/account/outages.ts'
 import { common, lengthUs, outside, overlapping, union, type Span } from '../../measure/availability/spans.ts'
-import { couldServeIn, shownOutages, timesOf } from '../../measure/curves/curve-outages.ts'
 import type { Step } from '../../measure/curves/steps.ts'
-import { lacksQuorum } from '../../measure/disruption/quorum-track.ts'
-import type { Downtime, Measures } from '../../measure/measures.ts'
+import { couldServeIn, lacksQuorum, timesOf } from '../../measure/disruption/quorum-track.ts'
+import type { Measures } from '../../measure/measures.ts'
 import { toneOfOutage } from '../../narrative/result/result-text.ts'
 import { seconds } from '../../narrative/result/service-answer.ts'
 import { formatText } from '../../text/format.ts'
@@ -64,8 +64,8 @@ export function zeroNames(curve: NamedCurve, plot: CurvePlot, frame: ChartFrame)
 }
 
 /** The outages in the frame, cut off where the curve ends. */
-function visibleOutages({ measures, untilUs }: NamedCurve, frame: ChartFrame): Downtime[] {
-  return shownOutages(measures)
+function visibleOutages({ measures, untilUs }: NamedCurve, frame: ChartFrame): Outage[] {
+  return measures.outages
     .map((outage) => ({ ...outage, untilUs: Math.min(outage.untilUs, untilUs) }))
     .filter((outage) => lengthUs(outage) > 0 && frame.shows(outage))
 }
@@ -85,7 +85,7 @@ function isWide({ fromUs, untilUs }: Span, frame: ChartFrame): boolean {
 }
 
 /** The parts of the spans in which the quorum's track is lost. */
-export function withoutQuorum(spans: readonly Span[], quorum: Measures['quorum']): Span[] {
+function withoutQuorum(spans: readonly Span[], quorum: Measures['quorum']): Span[] {
   return partsWithin(spans, timesOf(quorum, 'lost'))
 }
 
@@ -103,13 +103,13 @@ function longestFirst<S extends Span>(spans: readonly S[]): S[] {
 
 /** Labels the longest outages first. `occupied` has the times of all outages and zeros, which other labels must avoid. */
 function outageLabels(
-  outages: readonly Downtime[],
+  outages: readonly Outage[],
   occupied: readonly Span[],
   curve: NamedCurve,
   plot: CurvePlot,
   frame: ChartFrame,
 ): Placement[] {
-  const labelOf = (outage: Downtime): Content =>
+  const labelOf = (outage: Outage): Content =>
     outageLabel(outage, roomAround(outage, occupied, curve.untilUs, frame), curve, plot, frame)
   const [longest, ...shorter] = longestFirst(outages)
   if (longest === undefined) return []
@@ -122,7 +122,7 @@ function outageLabels(
 
 /** Tries four placements, from the best to the worst, and draws the first that fits. */
 function outageLabel(
-  outage: Downtime,
+  outage: Outage,
   room: Span,
   { measures, untilUs }: NamedCurve,
   plot: CurvePlot,

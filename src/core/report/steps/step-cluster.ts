@@ -4,7 +4,7 @@
  * about a transaction, which outages there were, and which clients were cut off.
  */
 import { common, lengthUs, overlapUs, type Span } from '../../measure/availability/spans.ts'
-import { couldServeIn, shownOutages, timesOf } from '../../measure/curves/curve-outages.ts'
+import { couldServeIn, timesOf } from '../../measure/disruption/quorum-track.ts'
 import { nodeIdsOf } from '../../model/identity.ts'
 import { isQuorumKnown } from '../../moves/known-quorum.ts'
 import { takeoversOf } from '../../narrative/key-moments.ts'
@@ -42,7 +42,7 @@ export function clusterFacts(run: RequestedRun, steps: readonly Span[]): Catalog
   // Of the nodes' states, only `inDoubt` is read here, so it does not matter whether one leader deposes another.
   const hasOneLeader = false
   const states = nodeStates(nodeIdsOf(experiment), events, hasOneLeader, deadlineUs)
-  const outages = shownOutages(measures).map((outage): StepOutage => ({
+  const outages = measures.outages.map((outage): StepOutage => ({
     ...outage,
     name: couldServeIn(outage, measures.quorum) ? 'noSuccess' : 'outage',
     onsetUs: onsetUsOf(outage, steps, deadlineUs),

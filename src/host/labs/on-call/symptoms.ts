@@ -91,6 +91,7 @@ export class Symptoms {
       interventions: interventions.filter(({ action }) => isObservable(action)),
       recoveries: [],
       disruptions: [],
+      losses: measures.losses.map((loss) => ({ ...loss, reason: 'unknown' })),
       // Whether a quorum is connected is computed from the faults.
       quorum: null,
       ...(curves && { curves: { ...curves, noQuorum: [] } }),
@@ -104,7 +105,12 @@ export class Symptoms {
     return {
       ...detail,
       hidesCauses: true,
-      summary: { ...summary, headline: title, durationUs: Math.min(summary.durationUs, this.endUs) },
+      summary: {
+        ...summary,
+        headline: title,
+        durationUs: Math.min(summary.durationUs, this.endUs),
+        workloadUs: Math.min(summary.workloadUs, this.endUs),
+      },
       experiment: this.experiment(detail.experiment),
       measures: this.measures(detail.measures),
       moveRows: observedRows(detail.moveRows),

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 /** The heading of Timeline's window: its event, the way to the other key events, and to the list of all events. */
 import { computed } from 'vue'
-import { shownOutages } from '../../../core/measure/curves/curve-outages.ts'
 import type { KeyMoment } from '../../../core/narrative/key-moments.ts'
 import Icon from '../../kit/Icon.vue'
 import { localize, t } from '../../kit/text/text.ts'
@@ -38,7 +37,7 @@ const context = computed(() => {
   if (subject === null) return ''
   const missed = subject.tag === 'seen' ? (summaries.summary?.contradiction?.before ?? null) : null
   return [
-    ...eventContext(subject.atUs, periods.value, workbench.measures ? shownOutages(workbench.measures) : []),
+    ...eventContext(subject.atUs, periods.value, workbench.measures ? workbench.measures.outages : []),
     ...(missed === null ? [] : [earlierOperation(subject.atUs, missed)]),
   ]
     .map((sentence) => localize(sentence))

@@ -12,7 +12,7 @@ export interface ClientLaneInput {
   readonly ranUs: number
   readonly requests: readonly ClientRequest[]
   /** The periods in which no request was answered. */
-  readonly downtimes: readonly Span[]
+  readonly outages: readonly Span[]
   readonly deadlineUs: number
   /** The time of the answer in which a client saw a violation. */
   readonly anomalyUs: number | null
@@ -43,11 +43,11 @@ export function clientLane({
   span,
   ranUs,
   requests,
-  downtimes,
+  outages: all,
   deadlineUs,
   anomalyUs,
 }: ClientLaneInput): ClientLane {
-  const outages = overlapping(downtimes, span)
+  const outages = overlapping(all, span)
   const late = requests
     .map(({ client, fromUs, untilUs }) => ({
       client,

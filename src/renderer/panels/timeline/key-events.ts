@@ -80,7 +80,7 @@ const sameInstantUs = 1_000
 export function eventContext(
   atUs: number,
   periods: readonly FaultPeriod[],
-  downtimes: Measures['downtimes'],
+  outages: Measures['outages'],
 ): CatalogueText[] {
   const begun = periods.filter(
     ({ faults, fromUs, isBackground }) => fromUs <= atUs && !isBackground && faults[0].inert !== true,
@@ -90,7 +90,7 @@ export function eventContext(
   const latest =
     begun.find(({ fromUs, isBlamed }) => isBlamed && last!.fromUs - fromUs < sameInstantUs) ?? last
   const sentences = latest === undefined ? [] : sinceFault(atUs, latest, periods)
-  const outage = downtimes.find(({ fromUs, untilUs }) => fromUs <= atUs && atUs < untilUs)
+  const outage = outages.find(({ fromUs, untilUs }) => fromUs <= atUs && atUs < untilUs)
   if (outage?.isOpen === false)
     sentences.push(
       textFor('timeline.answeredLater', { time: quantity((outage.untilUs - atUs) / 1000, 'ms') }),

@@ -1,6 +1,5 @@
 /** Gathers what Timeline's window shows from the stores, and lays it out. */
 import { computed, type ComputedRef } from 'vue'
-import { shownOutages } from '../../../core/measure/curves/curve-outages.ts'
 import type { MessageMark } from '../../../contract/session.ts'
 import { isClient } from '../../../core/model/identity.ts'
 import { messageName } from '../../../core/model/display/message-names.ts'
@@ -154,7 +153,7 @@ export function useWindowContent(
       span: view.span,
       ranUs: elapsedUs,
       requests: requests.value ?? [],
-      downtimes: measures ? shownOutages(measures) : [],
+      outages: measures?.outages ?? [],
       deadlineUs: (measures?.deadlineMs ?? Infinity) * 1000,
       anomalyUs: anomalyUs(),
     })

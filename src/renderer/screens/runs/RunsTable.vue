@@ -163,7 +163,7 @@ function labelsOf({ labels = [] }: RunSummary): LocalizedLabel[] {
             >
           </td>
           <td class="of-length number mono">
-            {{ t('unit.seconds', { value: (run.durationUs / 1_000_000).toFixed(1) }) }}
+            {{ t('unit.seconds', { value: (run.workloadUs / 1_000_000).toFixed(1) }) }}
           </td>
           <td class="of-recorded">{{ date.format(new Date(run.recordedAt)) }}</td>
           <td class="of-action"><ContinueButton :run="run" /></td>

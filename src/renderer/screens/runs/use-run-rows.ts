@@ -1,4 +1,3 @@
-import { shownMeasures } from '../../../core/measure/shown-measures.ts'
 import type { RunSummary } from '../../../contract/run.ts'
 import { useSorting, type Sorting } from '../../kit/use-sorting.ts'
 import { protocolTitle } from '../../stores/experiment/protocol-title.ts'
@@ -24,7 +23,7 @@ export function useRunRows(runs: () => readonly RunSummary[]): RunRows {
       answer: (run) => run.data ?? null,
       outage: (run) => run.outageUs,
       availability: (run) => run.availability,
-      length: (run) => run.durationUs,
+      length: (run) => run.workloadUs,
       recorded: (run) => Date.parse(run.recordedAt),
     },
     'recorded',
@@ -33,7 +32,7 @@ export function useRunRows(runs: () => readonly RunSummary[]): RunRows {
   function withAdjustedDeadline(run: RunSummary): RunSummary {
     const measures = deadlines.measuresOf(run.id)
     if (measures === undefined) return run
-    const { availability, deadlineMs, longestOutageMs } = shownMeasures(measures)
+    const { availability, deadlineMs, longestOutageMs } = measures
     return { ...run, availability, deadlineMs, outageUs: longestOutageMs * 1000 }
   }
 

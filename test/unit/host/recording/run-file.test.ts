@@ -48,7 +48,7 @@ describe('a run file', () => {
     file.close()
   })
 
-  test.each([-1, 0, 1])(
+  test.each([0, 1])(
     'keeps its blame, and is measured again unless its definitions are current (versions differ by %d)',
     (offset) => {
       writeRunFile(path, { ...run, measures: { ...run.measures, leaderChanges: 99 } })

@@ -124,7 +124,7 @@ test('with the traffic off, clients send only the requests of the user, which ar
   const experiment = steered.finish()
   const { measures } = checkRun(experiment, steered.trace)
   expect(measures.interventions!.map(({ action }) => action.kind)).toEqual(['traffic', 'traffic'])
-  expect(measures.downtimes.filter(({ untilUs }) => untilUs > offUs)).toEqual([])
+  expect(measures.outages.filter(({ untilUs }) => untilUs > offUs)).toEqual([])
 })
 
 test('a change of settings must fit the changes before it', () => {

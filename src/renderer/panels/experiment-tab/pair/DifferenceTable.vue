@@ -2,22 +2,21 @@
 import { computed, ref } from 'vue'
 import type { RunDetail } from '../../../../contract/run.ts'
 import { metrics } from '../../../../core/measure/metrics.ts'
-import { comparedFigures, sharedDeadlineNote } from '../../../../core/report/compared-figures.ts'
+import { comparedFigures, deadlinesNote } from '../../../../core/report/compared-figures.ts'
 import { figureText } from '../../../../core/report/metric-figures.ts'
 import DeadlineField from '../../controls/DeadlineField.vue'
 import Answer from '../../../kit/Answer.vue'
 import Hint from '../../../kit/Hint.vue'
 import { localize, t } from '../../../kit/text/text.ts'
 
-/** The figures of two runs side by side, measured with one deadline. Equal ones are shown on demand. */
-const { runs, ownDeadlinesMs } = defineProps<{
+/** The figures of two runs side by side. Equal ones are shown on demand. */
+const { runs } = defineProps<{
   runs: readonly [RunDetail, RunDetail]
-  ownDeadlinesMs: readonly [number, number]
 }>()
-/** Null: the longer of the runs' own deadlines. */
+/** Null: each run's own deadline. */
 const emit = defineEmits<{ deadline: [deadlineMs: number | null] }>()
 const deadlineMs = computed(() => runs[0].measures.deadlineMs)
-const note = computed(() => sharedDeadlineNote(deadlineMs.value, ownDeadlinesMs))
+const note = computed(() => deadlinesNote(runs[0].measures, runs[1].measures))
 const showsEqual = ref(false)
 const rows = computed(() =>
   comparedFigures(runs[0].measures, runs[1].measures)

@@ -30,7 +30,7 @@ import ComparedResults from './ComparedResults.vue'
 import DifferenceTable from './DifferenceTable.vue'
 import { differingSpans } from './differing-spans.ts'
 import DivergenceRow from './DivergenceRow.vue'
-import { useSharedDeadline } from './use-shared-deadline.ts'
+import { useComparedDetails } from './use-compared-details.ts'
 import { useQuery } from '../../../stores/host/use-query.ts'
 import ReadFailure from '../../../kit/ReadFailure.vue'
 import { usePlace } from '../../../stores/ui/place.ts'
@@ -57,7 +57,7 @@ const isLoaded = computed(
   () =>
     replay.detail?.summary.id === left && comparedRun.detail?.summary.id === right && !comparedRun.isLoading,
 )
-const { details, error, ownMs, chosenMs } = useSharedDeadline(() =>
+const { details, error, chosenMs } = useComparedDetails(() =>
   isLoaded.value ? [replay.detail!, comparedRun.detail!] : [],
 )
 const failure = computed(() => replay.error ?? comparedRun.error ?? error.value)
@@ -89,7 +89,7 @@ watchEffect(() => {
   comparison.pairReport = pages.value && {
     run: left,
     beside: right,
-    deadlineMs: pages.value[0].measures.deadlineMs,
+    ...(chosenMs.value !== null && { deadlineMs: chosenMs.value }),
   }
 })
 const canSimulate = computed(() =>
@@ -114,7 +114,7 @@ watch(
     const [worse] = pages.value!.toSorted((a, b) => severityOf(b) - severityOf(a))
     const divergenceUs = divergence.value?.atUs ?? 0
     const focusUs =
-      severityOf(worse!) === 0 ? divergenceUs : Math.max(divergenceUs, worse!.measures.impact?.fromUs ?? 0)
+      severityOf(worse!) === 0 ? divergenceUs : Math.max(divergenceUs, worse!.measures.worst?.fromUs ?? 0)
     if (replay.timeUs >= replay.detail!.summary.durationUs) replay.seek(focusUs)
   },
 )
@@ -169,16 +169,12 @@ function showCounterexample(id: string, atUs: number, check: string): void {
           :titles="titles"
           @open="openRun($event, replay.timeUs)"
         />
-        <p v-if="ownMs.some((ms) => ms !== pages![0].measures.deadlineMs)" class="soft">
-          {{ t('page.compare.deadline', { ms: pages[0].measures.deadlineMs }) }}
+        <p v-if="chosenMs !== null" class="soft">
+          {{ t('page.compare.deadline', { ms: chosenMs }) }}
         </p>
         <DetailsFold v-model="detailsAreOpen" :contents="t('page.compare.parts')">
           <aside class="parts" :aria-label="t('compare.differs')">
-            <DifferenceTable
-              :runs="[pair[0]!.detail, pair[1]!.detail]"
-              :own-deadlines-ms="[ownMs[0]!, ownMs[1]!]"
-              @deadline="chosenMs = $event"
-            />
+            <DifferenceTable :runs="[pair[0]!.detail, pair[1]!.detail]" @deadline="chosenMs = $event" />
             <BranchTree :left="left" :right="right" />
           </aside>
           <TimeArea class="tracks" :at-us="replay.timeUs">

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Saved runs as rows, all measured with one deadline. */
+/** Saved runs as rows. */
 import { computed, useTemplateRef } from 'vue'
 import { apiClient } from '../../../api/api-client.ts'
 import { useElementSize } from '../../../kit/element-size.ts'
@@ -12,7 +12,7 @@ import { usePlace } from '../../../stores/ui/place.ts'
 import ComparisonRows from '../rows/ComparisonRows.vue'
 import ConclusionText from '../rows/ConclusionText.vue'
 import { savedComparison, setupText } from './pair-comparison.ts'
-import { useSharedDeadline } from './use-shared-deadline.ts'
+import { useComparedDetails } from './use-compared-details.ts'
 
 const { ids } = defineProps<{ ids: readonly string[] }>()
 const openRun = useOpenRun()
@@ -25,7 +25,7 @@ const runs = useQuery(
   (...all: string[]) => Promise.all(all.map((id) => apiClient().request('runs.open', id))),
   () => [...ids],
 )
-const { details, error, ownMs } = useSharedDeadline(() => runs.data.value ?? [])
+const { details, error } = useComparedDetails(() => runs.data.value ?? [])
 const names = computed(() =>
   details.value.map(({ summary, experiment }, i) => ({
     name: `${'ABCDEF'[i]!}: ${titleOf(summary)}`,
@@ -42,9 +42,7 @@ const failure = computed(() => runs.error.value ?? error.value)
     <p v-else-if="compared === null" class="empty" role="status">{{ t('compare.opening') }}</p>
     <div v-else data-picture>
       <div class="top">
-        <ConclusionText :conclusion="compared.conclusion">
-          {{ new Set(ownMs).size > 1 ? t('comparison.sharedDeadline', { ms: Math.max(...ownMs) }) : '' }}
-        </ConclusionText>
+        <ConclusionText :conclusion="compared.conclusion" />
         <button class="button" type="button" data-no-picture @click="place.go({ compared: null })">
           {{ t('comparison.back') }}
         </button>

@@ -12,7 +12,7 @@ import { campaignValues } from '../../../../core/measure/metric-keys.ts'
 import { reconfigurationText } from '../../../../core/narrative/intervention-text.ts'
 import { idleRatePerSecond } from '../../../../core/workload/client-timing.ts'
 import { currentLanguage, t } from '../../../kit/text/text.ts'
-import type { ComparedDetail } from './use-shared-deadline.ts'
+import type { ComparedDetail } from './use-compared-details.ts'
 
 export interface SavedComparison {
   readonly comparison: Comparison

@@ -11,7 +11,7 @@ import { useWorkbench } from '../../../stores/run/workbench.ts'
 
 export interface OwnRun {
   readonly row: number
-  /** Its availability, with the rows' deadline. */
+  /** Its availability. */
   readonly value: number
   readonly name: string
 }
@@ -24,15 +24,14 @@ export function useOwnRun(state: () => CampaignState | null): ComputedRef<OwnRun
   /** It may have been deleted. */
   const exists = (id: string): boolean => id === workbench.runId || runs.runs.some((run) => run.id === id)
   if (draft.current.fromRun !== undefined && !exists(draft.current.fromRun.id)) void runs.load()
-  const { data } = useQuery('runs.measures', () => {
+  const { data } = useQuery('runs.open', () => {
     const { fromRun } = draft.current
-    const deadlineMs = state()?.result.deadlineMs ?? null
     const isRepeated = fromRun?.key === situationKey(draft.experiment) && !hasRandomFaults(draft.varied)
-    return isRepeated && deadlineMs !== null && exists(fromRun.id) ? [fromRun.id, deadlineMs] : null
+    return isRepeated && state() !== null && exists(fromRun.id) ? [fromRun.id] : null
   })
   return computed(() => {
     const row = state()?.comparison.rows.findIndex(({ isOwn }) => isOwn) ?? -1
-    const value = data.value?.availability ?? null
+    const value = data.value?.measures.availability ?? null
     const isLive = driverCapabilities[draft.experiment.driver].hasNodeThreads
     return row < 0 || value === null
       ? null

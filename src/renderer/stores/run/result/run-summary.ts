@@ -71,7 +71,7 @@ function useSummaryEvents(): ComputedRef<readonly TraceEvent[]> {
   const workbench = useWorkbench()
   const longRunId = computed(() => (workbench.partialFeedOf !== null ? workbench.runId : null))
   async function read(id: string): Promise<readonly TraceEvent[]> {
-    const queries = summaryWindowQueries(workbench.measures?.downtimes ?? [])
+    const queries = summaryWindowQueries(workbench.measures?.outages ?? [])
     const windows = await Promise.all(queries.map((query) => apiClient().request('runs.window', id, query)))
     return mergeWindows(windows)
   }

@@ -1,11 +1,9 @@
 /** Finds the periods in which no request was answered, and charges them to the clients. */
-import type { ClientId } from '../../model/identity.ts'
+import { shortestOutageUs } from '../../../measure/account/outages.ts'
+import type { ClientId } from '../../../model/identity.ts'
 import type { ClientGroups } from './client-groups.ts'
 import type { Wait } from './client-log.ts'
-import { countBefore, lengthUs, overlapping, union, type Span } from './spans.ts'
-
-/** A shorter interruption lowers availability but is not listed as an outage. */
-export const shortestOutageUs = 100_000
+import { countBefore, lengthUs, overlapping, union, type Span } from '../../../measure/availability/spans.ts'
 
 /**
  * If this many clients fail in a row, with no answer to any client in between, the idle clients count as unserved too.
@@ -41,18 +39,12 @@ export function stallsOf(
   const waits = [...waitsByClient.values()].flat()
   const starts = Float64Array.from(waits, ({ fromUs }) => fromUs).sort()
   const ends = Float64Array.from(waits, ({ untilUs }) => untilUs).sort()
-  const hasIdleClients = waits.some(({ endsIdle }) => endsIdle)
-  // A new leader idles the clients of the other nodes a moment before its first answer ends the gap.
-  const waitsUntilIdle = (own: readonly Wait[], gap: Span): boolean =>
-    overlapping(own, gap).some(({ untilUs, endsIdle }) => untilUs >= gap.untilUs || endsIdle)
   return gaps.flatMap(({ fromUs, untilUs, endsLate }) => {
     const begun = countBefore(starts, untilUs)
     const first = countBefore(starts, fromUs)
     const newWaitCount = begun - first
     const areAllWaiting = begun - countBefore(ends, untilUs) === waitsByClient.size
-    const haveAllWaited =
-      hasIdleClients && [...waitsByClient.values()].every((own) => waitsUntilIdle(own, { fromUs, untilUs }))
-    if (!areAllWaiting && !haveAllWaited && newWaitCount < (endsLate ? 1 : failingClientsMin)) return []
+    if (!areAllWaiting && newWaitCount < (endsLate ? 1 : failingClientsMin)) return []
     if (newWaitCount === 0 && !isAnyoneAsking({ fromUs, untilUs }, waitsByClient)) return []
     const gap = { fromUs: newWaitCount > 0 ? starts[first]! : fromUs, untilUs }
     const stall = { fromUs: Math.max(gap.fromUs, everyGroupWaitsFromUs(gap, waitsByClient, groups)), untilUs }
@@ -124,11 +116,11 @@ function prevailingLatencies(classes: readonly Waiting[]): Map<number, number> {
 }
 
 /** The number of clients that waited beyond the deadline for a request at some time of the span. */
-export function blockedCount(span: Span, { waits }: Waiting): number {
+function blockedCount(span: Span, { waits }: Waiting): number {
   return [...waits.values()].filter((own) => overlapping(own, span).some(({ isBlocked }) => isBlocked)).length
 }
 
-export function isWaitingIn(span: Span, { waits }: Pick<Waiting, 'waits'>): boolean {
+function isWaitingIn(span: Span, { waits }: Pick<Waiting, 'waits'>): boolean {
   return [...waits.values()].some((clientWaits) => overlapping(clientWaits, span).length > 0)
 }
 

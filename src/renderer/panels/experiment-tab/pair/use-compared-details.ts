@@ -7,17 +7,15 @@ import { useQuery, type Query } from '../../../stores/host/use-query.ts'
 
 export type ComparedDetail = RunDetail & { readonly result: Result }
 
-export interface SharedDeadline {
-  /** The runs, all measured with one deadline; empty while they are being measured. */
+export interface ComparedDetails {
+  /** The runs; empty while they are being measured. */
   readonly details: Readonly<Ref<readonly ComparedDetail[]>>
   readonly error: Query<unknown>['error']
-  /** The deadline that each run has outside the comparison. */
-  readonly ownMs: Readonly<Ref<readonly number[]>>
-  /** The deadline that the user chose for these runs. Null: the longest of their own deadlines. */
+  /** The deadline that the user chose for these runs. Null: each has its own. */
   readonly chosenMs: Ref<number | null>
 }
 
-export function useSharedDeadline(runs: () => readonly RunDetail[]): SharedDeadline {
+export function useComparedDetails(runs: () => readonly RunDetail[]): ComparedDetails {
   const deadlines = useDeadlines()
   const inputRuns = computed(() =>
     runs().map((run) => ({ ...run, measures: deadlines.measuresOf(run.summary.id) ?? run.measures })),
@@ -30,11 +28,12 @@ export function useSharedDeadline(runs: () => readonly RunDetail[]): SharedDeadl
     set: (ms) => (choice.value = { subject: subject.value, ms }),
   })
   const { data, error } = useQuery(
-    (deadlineMs: number) => Promise.all(inputRuns.value.map((run) => withDeadline(run, deadlineMs))),
-    () => (runs().length === 0 ? null : [chosenMs.value ?? Math.max(...ownMs.value)]),
+    (deadlineMs: number | null) =>
+      Promise.all(inputRuns.value.map((run) => withDeadline(run, deadlineMs ?? run.measures.deadlineMs))),
+    () => (runs().length === 0 ? null : [chosenMs.value]),
     { subject: () => subject.value },
   )
-  return { details: computed(() => data.value ?? []), error, ownMs, chosenMs }
+  return { details: computed(() => data.value ?? []), error, chosenMs }
 }
 
 async function withDeadline(run: RunDetail, deadlineMs: number): Promise<ComparedDetail> {

@@ -1,9 +1,9 @@
 /** Divides the clients into the groups that the faults treat alike. */
-import { scopeOf } from '../../fault/scope.ts'
-import type { ClientId } from '../../model/identity.ts'
-import type { Topology } from '../../model/settings/sites.ts'
-import type { EventOf } from '../../trace/event.ts'
-import type { Span } from './spans.ts'
+import { scopeOf } from '../../../fault/scope.ts'
+import type { ClientId } from '../../../model/identity.ts'
+import type { Topology } from '../../../model/settings/sites.ts'
+import type { EventOf } from '../../../trace/event.ts'
+import type { Span } from '../../../measure/availability/spans.ts'
 
 /** A fault that acts on some clients' links and not on the same links of others. */
 interface Division {

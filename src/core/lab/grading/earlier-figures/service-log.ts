@@ -1,32 +1,22 @@
-import { greatest } from 'd3-array'
-import { isOwnClient, type ClientId } from '../../model/identity.ts'
+import type { ListedMiss } from '../../../measure/availability/request-log.ts'
+import { shortestOutageUs } from '../../../measure/account/outages.ts'
+import { isOwnClient, type ClientId } from '../../../model/identity.ts'
 import type { ClientGroups } from './client-groups.ts'
-import { ClientLog, type Wait } from './client-log.ts'
-import {
-  blockedCount,
-  isWaitingIn,
-  outagesOf,
-  shortestOutageUs,
-  stallsOf,
-  unservedSpans,
-  type ResponseGap,
-  type Waiting,
-} from './outages.ts'
-import type { Request } from './request-log.ts'
-import { lengthUs, union, common, type Span } from './spans.ts'
+import { ClientLog } from './client-log.ts'
+import { outagesOf, stallsOf, unservedSpans, type ResponseGap, type Waiting } from './outages.ts'
+import { lengthUs, common, type Span } from '../../../measure/availability/spans.ts'
 
 /**
  * The reason why availability cannot be measured: no client sent a request (`no-requests`), or the run ended before two
  * requests were answered or any request was missed (`too-short`).
  */
-export type NotMeasurable = 'no-requests' | 'too-short'
+type NotMeasurable = 'no-requests' | 'too-short'
 
 /** For each client that sent such requests, the disjoint spans in which they were slow or unanswered. */
-export type Unserved = readonly (readonly Span[])[]
+type Unserved = readonly (readonly Span[])[]
 
 /**
- * The periods in which clients were and were not served. As docs/metrics.md says, a client is
- * unserved:
+ * The periods in which clients were and were not served. A client is unserved:
  *
  * 1. from the start of a slow or unanswered request until its next answer;
  * 2. between a slow answer and its next request, if that one is not on time either;
@@ -36,30 +26,16 @@ export type Unserved = readonly (readonly Span[])[]
  *
  * An own client counts only while its request is in flight. Its answer ends a stall, but its wait is no evidence of one,
  * because the user may have chosen a node that cannot serve.
- *
- * Results name only outages, which are the stalls that `outagesOf` keeps.
  */
 export interface Service {
   /** From the end of start-up to the end of the workload. */
   readonly period: Span
-  /** The workload's clients that have sent a request, in the order of `unserved`, each with its periods without an answer. */
-  readonly waits: ReadonlyMap<ClientId, readonly Wait[]>
   readonly unserved: Unserved
-  readonly unservedReads: Unserved
-  readonly unservedWrites: Unserved
   /** The requests of own clients, cut to the period. */
   readonly own: readonly OwnRequestSpan[]
-  /** Clients waited, and none got any answer. */
-  readonly stalls: readonly Span[]
   /** The stalls in which answers had stopped, and were not merely slow. */
   readonly outages: readonly Span[]
-  /** See `Measures.answerGapMsMax`. */
-  readonly answerGapUsMax: number
-  /** See `Measures.slowestRequest`. */
-  readonly slowestRequest: ClientSpan | null
 }
-
-export type ClientSpan = Span & { readonly client: ClientId }
 
 export interface OwnRequestSpan extends Span {
   readonly client: ClientId
@@ -94,12 +70,6 @@ export class ServiceLog {
   #firstAnswerUs = Infinity
   #lastFailureUs = 0
   #answerCount = 0
-  #pendingCount = 0
-  /** The first time since the last answer at which a request was pending; null if none has been. */
-  #gapFromUs: number | null = null
-  #gapUsMax = 0
-  /** Of the requests that have ended since start-up. */
-  #slowest: ClientSpan | null = null
   /** The end of start-up; null until the first answer. */
   #startUs: number | null = null
 
@@ -120,8 +90,6 @@ export class ServiceLog {
       this.#startAt(timeUs, 'keep')
     }
     this.#firstRequestUs = Math.min(this.#firstRequestUs, timeUs)
-    this.#pendingCount++
-    this.#gapFromUs ??= timeUs
     if (isOwnClient(client)) this.#own.push({ client, isRead, fromUs: timeUs, untilUs: Infinity })
     for (const requests of this.#classesOf(isRead)) requests.logOf(client).pendingSinceUs = timeUs
   }
@@ -129,7 +97,6 @@ export class ServiceLog {
   completed(client: ClientId, { fromUs, untilUs: nowUs }: Span, isRead: boolean, isAnswered: boolean): void {
     const { deadlineUs } = this.#limits
     const classes = this.#classesOf(isRead)
-    this.#pendingCount--
     if (isOwnClient(client)) this.#own.findLast((request) => request.client === client)!.untilUs = nowUs
     if (isAnswered) this.#answerCount++
     else this.#lastFailureUs = nowUs
@@ -141,28 +108,18 @@ export class ServiceLog {
     }
     if (isAnswered && this.#startUs === null) this.#onFirstAnswer(nowUs, isTimely ? fromUs : nowUs)
     else if (!isTimely && this.#isPartOfStartup(fromUs, nowUs)) return this.#startAt(nowUs, 'discard')
-    if (isAnswered) {
-      this.#gapUsMax = this.#longestGapUs(nowUs)
-      this.#gapFromUs = this.#pendingCount > 0 ? nowUs : null
-    }
     const sentUs = Math.max(fromUs, this.#startUs ?? 0)
     const isLate = nowUs - sentUs > deadlineUs
-    if (this.#slowest === null || nowUs - sentUs > lengthUs(this.#slowest))
-      this.#slowest = { client, fromUs: sentUs, untilUs: nowUs }
     for (const requests of classes)
       if (isAnswered) requests.answered(client, sentUs, nowUs, isLate)
       else requests.logOf(client).failed(sentUs, nowUs, isLate)
-  }
-
-  idled(client: ClientId, timeUs: number): void {
-    for (const requests of [this.#all, this.#reads, this.#writes]) requests.clients.get(client)?.idled(timeUs)
   }
 
   /**
    * Returns the periods of service so far. `isOver` is true if the workload has ended, so that a cluster that has not
    * served yet never will. `misses` are those by `nowUs`.
    */
-  service(nowUs: number, isOver: boolean, misses: readonly Request[]): Service | NotMeasurable {
+  service(nowUs: number, isOver: boolean, misses: readonly ListedMiss[]): Service | NotMeasurable {
     if (this.#all.clients.size === 0) return 'no-requests'
     const { deadlineUs, startupUsMax } = this.#limits
     const period = { fromUs: this.#startUs ?? this.#firstRequestUs, untilUs: nowUs }
@@ -175,70 +132,18 @@ export class ServiceLog {
     if (lengthUs(period) <= 0 || (!hasMisses && this.#answerCount < 2)) return 'too-short'
     if (this.#startUs === null) {
       if (!isOver && nowUs <= (startupUsMax ?? 0)) return 'too-short'
-      const never = ({ workload }: RequestClass): Unserved => workload.map(() => [period])
-      return {
-        period,
-        waits,
-        own,
-        unserved: never(this.#all),
-        unservedReads: never(this.#reads),
-        unservedWrites: never(this.#writes),
-        stalls: [period],
-        outages: [period],
-        answerGapUsMax: lengthUs(period),
-        slowestRequest: this.#slowestIn(period),
-      }
+      return { period, own, unserved: this.#all.workload.map(() => [period]), outages: [period] }
     }
-    const reads = waitingOf(this.#reads)
-    const writes = waitingOf(this.#writes)
-    const outages = outagesOf(all, [reads, writes], deadlineUs)
-    // A client that waits for a write sends no read. One waiting read is therefore evidence enough during an outage,
-    // and none is needed if no client was free to send one.
-    const isEvident = (outage: Span, kind: Waiting): boolean =>
-      isWaitingIn(outage, kind) || blockedCount(outage, all) === waits.size
-    const withOutages = (kind: Waiting): Waiting => ({
-      ...kind,
-      stalls: union([...kind.stalls, ...outages.filter((outage) => isEvident(outage, kind))]),
-    })
-    return {
-      period,
-      waits,
-      own,
-      unserved: this.#unserved(this.#all, all, period),
-      unservedReads: this.#unserved(this.#reads, withOutages(reads), period),
-      unservedWrites: this.#unserved(this.#writes, withOutages(writes), period),
-      stalls: all.stalls,
-      outages,
-      answerGapUsMax: this.#longestGapUs(nowUs),
-      slowestRequest: this.#slowestIn(period),
-    }
+    const outages = outagesOf(all, [waitingOf(this.#reads), waitingOf(this.#writes)], deadlineUs)
+    return { period, own, unserved: this.#unserved(this.#all, all, period), outages }
   }
 
-  /** Whether start-up may still be prolonged by a request that was sent before the first answer. */
-  get isStarting(): boolean {
-    if (this.#limits.startupUsMax === null || this.#firstFaultUs < Infinity) return false
-    return [...this.#all.clients.values()].some(
-      ({ pendingSinceUs }) => (pendingSinceUs ?? Infinity) < this.#firstAnswerUs,
-    )
-  }
-
-  #ownRequestsIn(period: Span, misses: readonly Request[]): OwnRequestSpan[] {
-    const keyOf = ({ client, fromUs }: Pick<Request, 'client' | 'fromUs'>): string => `${client} ${fromUs}`
+  #ownRequestsIn(period: Span, misses: readonly ListedMiss[]): OwnRequestSpan[] {
+    const keyOf = ({ client, fromUs }: Pick<ListedMiss, 'client' | 'fromUs'>): string => `${client} ${fromUs}`
     const missed = new Set(misses.filter(({ client }) => isOwnClient(client)).map(keyOf))
     return this.#own
       .map((request) => ({ ...request, ...common(request, period), isMissed: missed.has(keyOf(request)) }))
       .filter((request) => lengthUs(request) > 0)
-  }
-
-  #longestGapUs(nowUs: number): number {
-    return Math.max(this.#gapUsMax, nowUs - Math.max(this.#gapFromUs ?? nowUs, this.#startUs ?? 0))
-  }
-
-  #slowestIn({ fromUs, untilUs }: Span): ClientSpan | null {
-    const pending = [...this.#all.clients].flatMap(([client, { pendingSinceUs }]) =>
-      pendingSinceUs === null ? [] : { client, fromUs: Math.max(fromUs, pendingSinceUs), untilUs },
-    )
-    return greatest(this.#slowest === null ? pending : [this.#slowest, ...pending], lengthUs) ?? null
   }
 
   #classesOf(isRead: boolean): readonly RequestClass[] {
@@ -248,10 +153,10 @@ export class ServiceLog {
   #unserved(requests: RequestClass, { waits, stalls }: Waiting, period: Span): Unserved {
     return [...waits].map(([client, clientWaits]) => {
       // A client that missed the deadline even before the first fault, and never met it, was not served while idle either.
-      const { hasMetDeadline, wasIdled } = requests.logOf(client)
+      const { hasMetDeadline } = requests.logOf(client)
       const { fromUs = Infinity, idleFromUs = null } = clientWaits[0] ?? {}
       const missedUs = Math.min(fromUs + this.#limits.deadlineUs, idleFromUs ?? Infinity)
-      const isNeverServed = !hasMetDeadline && !wasIdled && missedUs < this.#firstFaultUs
+      const isNeverServed = !hasMetDeadline && missedUs < this.#firstFaultUs
       return isNeverServed ? [period] : unservedSpans(clientWaits, stalls)
     })
   }
@@ -281,11 +186,6 @@ export class ServiceLog {
 
   #startAt(timeUs: number, earlierWaits: 'keep' | 'discard'): void {
     this.#startUs = timeUs
-    if (earlierWaits === 'discard') {
-      this.#gapUsMax = 0
-      this.#gapFromUs = this.#pendingCount > 0 ? timeUs : null
-      this.#slowest = null
-    }
     for (const requests of [this.#all, this.#reads, this.#writes]) {
       requests.lastAnswerUs = timeUs
       if (earlierWaits === 'discard') requests.clear()

@@ -1,4 +1,4 @@
-import type { Span } from './spans.ts'
+import type { Span } from '../../../measure/availability/spans.ts'
 
 /**
  * A period in which a client waited: from the start of a request that failed or missed the deadline until the client's
@@ -11,8 +11,6 @@ export interface Wait extends Span {
   readonly continues: boolean
   /** One of its requests was in flight for longer than the deadline, and was not merely refused. */
   readonly isBlocked: boolean
-  /** It ended because the client stopped asking, and not with an answer. */
-  readonly endsIdle?: true
 }
 
 /** The waits of one client, which has at most one request in flight. Timely requests take no memory. */
@@ -20,7 +18,6 @@ export class ClientLog {
   /** The time at which the request in flight was sent. */
   pendingSinceUs: number | null = null
   hasMetDeadline = false
-  wasIdled = false
   #waits: Wait[] = []
   /** The period that covers all requests that have failed since the last answer. */
   #failures: (Span & Pick<Wait, 'isBlocked'>) | null = null
@@ -36,15 +33,6 @@ export class ClientLog {
     if (wait !== null) this.#waits.push(wait)
     this.#failures = null
     this.#wasLate = isLate
-  }
-
-  /** Ends the wait of a client that stops asking. */
-  idled(nowUs: number): void {
-    if (this.pendingSinceUs !== null || this.#failures === null) return
-    this.wasIdled = true
-    this.#waits.push({ ...this.#failedWait(nowUs)!, endsIdle: true })
-    this.#failures = null
-    this.#wasLate = false
   }
 
   /** Discards the waits recorded during startup. */
