@@ -87,8 +87,9 @@ export function runCurves({ experiment, measures, verdicts, data }: ChartedRun):
 export function meanCurves(runs: readonly RunCurves[]): MeanCurves | null {
   if (runs.length === 0) return null
   const endUs = max(runs, (run) => run.endUs)!
+  // A move that waits makes its run longer than the others.
   const meanOf = (name: 'served' | 'consistent' | 'faulty'): Step[] =>
-    reduced(meanSteps(runs.map((run) => run[name])), endUs)
+    reduced(meanSteps(runs.map((run) => [...run[name], { fromUs: run.endUs, value: null }])), endUs)
   const outagesUs = runs.map(({ outageUs }) => outageUs).filter(Boolean)
   return {
     runs: runs.length,

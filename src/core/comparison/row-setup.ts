@@ -12,7 +12,7 @@ import {
 } from '../model/meaning.ts'
 import type { WorkloadId } from '../model/operation.ts'
 import { linkConditions } from '../moves/links.ts'
-import { leftOutMoves, missedList, scheduledMoveName } from '../narrative/missed-moves.ts'
+import { leftOutMoves, missedList, scheduledMoveName } from './missed-moves.ts'
 import { faultByRole } from '../narrative/move-by-role.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'

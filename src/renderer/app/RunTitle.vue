@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { missedLabels } from '../../core/narrative/missed-moves.ts'
+import { missedLabels } from '../../core/comparison/missed-moves.ts'
 import { computed } from 'vue'
 import { useBranchTree } from '../stores/run/branch-tree.ts'
 import { useBranchLabels } from '../stores/run/use-branch-labels.ts'

@@ -34,6 +34,11 @@ test('a run in which nobody asks counts neither as served nor as unserved', () =
   expect(meanCurves(runs)!.served).toEqual(steps([1, 0.5], [2, 0.75], [4, 1], [6, null]))
 })
 
+test('a run counts only until its own end', () => {
+  const runs = [run({ endUs: 4_000_000, served: steps([0, 0]) }), run()]
+  expect(meanCurves(runs)!.served).toEqual(steps([0, 0.5], [4, 1]))
+})
+
 test('a charted run has the figures of an uncharted one, and its fault but not its links as a band', () => {
   const faults = [
     { kind: 'delay', links: 'all', meanMs: 5, jitterMs: 0, atMs: 0, untilMs: null },

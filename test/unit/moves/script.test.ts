@@ -6,7 +6,7 @@ import { experimentByMeaning, withRecoveryTime } from '../../../src/core/experim
 import { namesIn, withNames } from '../../../src/core/model/meaning.ts'
 import { currentKeyEvents, headingEvent } from '../../../src/core/narrative/heading-events.ts'
 import { eventHeading } from '../../../src/core/narrative/heading.ts'
-import { missedLabels } from '../../../src/core/narrative/missed-moves.ts'
+import { missedLabels } from '../../../src/core/comparison/missed-moves.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 import { laneOf } from '../../../src/core/trace/lane.ts'

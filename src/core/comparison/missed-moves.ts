@@ -6,9 +6,9 @@ import { findFaultKind } from '../fault/kinds/index.ts'
 import { isFaultMove, type MissedMove, type ScheduledMove } from '../model/meaning.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
-import { faultByRole } from './move-by-role.ts'
-import { moveName } from './move-name.ts'
-import { textList } from './name-list.ts'
+import { faultByRole } from '../narrative/move-by-role.ts'
+import { moveName } from '../narrative/move-name.ts'
+import { textList } from '../narrative/name-list.ts'
 
 const namesMax = 3
 
