@@ -63,7 +63,10 @@ export function runResult(checked: CheckedRun, language: Language) {
         text: formatText(text, language),
       })),
     })),
-    unreached: unreachedFaults(experiment.faults, measures.faults).map((fault) => ({
+    unreached: [
+      ...unreachedFaults(experiment.faults, measures.faults),
+      ...experiment.faults.filter(({ missed }) => missed !== undefined),
+    ].map((fault) => ({
       kind: fault.kind,
       target: targetText(fault),
       atMs: fault.atMs,

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 /** The result of a run: three answers, one chart, its steps, at most three pictures, Details, and the steps to a violation. */
+import { missedLabels } from '../../../core/comparison/missed-moves.ts'
 import { computed, useTemplateRef, watch } from 'vue'
 import { liveLine } from '../../../core/report/live-line.ts'
 import { testedCounts, testedText } from '../../../core/narrative/tested-text.ts'
@@ -187,6 +188,9 @@ function goToMove(atUs: number): Promise<void> {
   <div ref="root" class="summary" data-testid="result" :aria-busy="isLoading">
     <div ref="content" class="content" data-picture>
       <p v-if="workbench.stop" class="stopped" data-testid="stopped">{{ localize(workbench.stop) }}</p>
+      <p v-for="{ kind, details } in missedLabels(workbench.experiment)" :key="kind" class="stopped">
+        {{ details.map((text) => localize(text)).join(' ') }}
+      </p>
       <ReadFailure :error="summaryStore.error" />
       <p v-if="!answers" class="empty">{{ t('page.empty') }}</p>
       <div
