@@ -1,6 +1,7 @@
 import { globSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe } from 'vitest'
+import { clientPolicyDefaults } from '../../src/core/workload/policy/client-policy.ts'
 import { t } from '../e2e/screen-text.ts'
 import { isSoak } from '../soak.ts'
 import { crashStep, labText, text } from '../unit/lab/small-lab.ts'
@@ -346,4 +347,16 @@ test('Only the first lab says that a live cluster has real threads', async ({ ap
   await new User(app).button('labs.next').click()
   await expect(app.getByTestId('goals')).toBeVisible()
   await expect(app.getByTestId('live-note')).toHaveCount(0)
+})
+
+test('A step keeps its settings through a reload, until the lab is started over', async ({ app }) => {
+  const user = await open(app, { free: ['workload.policy.retries'] })
+  const retries = user.field('policy.retries')
+  await retries.fill('77')
+  await retries.press('Enter')
+  await app.reload()
+  await expect(retries).toHaveValue('77')
+  await user.button('labs.reset').click()
+  await user.button('labs.resetConfirm').click()
+  await expect(retries).toHaveValue(String(clientPolicyDefaults.retries))
 })

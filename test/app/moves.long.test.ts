@@ -145,3 +145,39 @@ test('Add fault refuses a partition that is active, until it is healed', async (
     .click()
   await expect(user.button('faults.injectNow')).toBeEnabled()
 })
+
+test('A partition divides the clients however it is made, and its bar says so', async ({ app }) => {
+  const { user, leader } = await quietRaft(app)
+  await user.chooseFromNodeMenu(leader, 'faults.isolate')
+  await expect(app.getByTestId('chart')).toContainText(t('fault.clients.home', { name: '' }))
+  await user.button('schedule.add').click()
+  await user.field('faults.kind').selectOption('partition')
+  await user.field('faults.shape').selectOption('groups')
+  const member = app
+    .getByRole('group', { name: t('faults.group', { number: 2 }) })
+    .getByRole('button', { name: 'n3' })
+  await member.click()
+  await expect(app.locator('.add-fault-menu')).toContainText('n3 is in no group')
+  await expect(user.button('faults.injectNow')).toBeDisabled()
+  await member.click()
+  await user.button('faults.injectNow').click()
+  await expect(app.getByTestId('chart')).toContainText(
+    t('fault.clients.home', { name: `Partition isolating n1 and ${leader}` }),
+  )
+  await user.button('schedule.add').click()
+  await user.field('faults.shape').selectOption('halves')
+  await app.locator('.add-fault-menu').getByLabel(t('faults.clients')).selectOption('everywhere')
+  await user.button('faults.injectNow').click()
+  await expect(app.getByTestId('chart')).toContainText(t('fault.clients.everywhere', { name: '' }))
+})
+
+test('Add fault offers eight kinds, and the rest under More', async ({ app }) => {
+  const { user } = await quietRaft(app)
+  await user.button('schedule.add').click()
+  const options = user.field('faults.kind').locator('option')
+  await expect(options).toHaveCount(8)
+  await user.button('faults.moreKinds').click()
+  await user.field('faults.kind').selectOption('slow-disk')
+  await user.button('faults.moreKinds').click()
+  await expect(options).toHaveCount(9)
+})

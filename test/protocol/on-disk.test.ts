@@ -96,6 +96,15 @@ test('the columns follow the newest entries, and a log that only lags does not s
   })
 })
 
+test('the newest entries are those of the latest term, and a former leader’s longer log is reached by paging', () => {
+  const source = raftDisks([raftDisk([...ones(9), 2, 2, 2]), raftDisk(ones(20))], [12, 9])
+  const at = (change: object) => readDisks(source, diskQuery(change))
+  expect(indexesOf(at({ stops: [] }))).toEqual([9, 10, 11, 12])
+  expect([at({ stops: [] }).later!.upTo, at({ upTo: 16 }).later!.upTo]).toEqual([16, 20])
+  const own = at({ requests: [request(18)] })
+  expect([indexesOf(own), own.stoppedAt]).toEqual([[17, 18, 19, 20], 'request'])
+})
+
 test('the columns stop at the user’s request before the first disagreement, and at neither once the user goes on', () => {
   const source = raftDisks(
     [raftDisk([...ones(9), ...Array<number>(21).fill(2)]), raftDisk(ones(14))],

@@ -25,6 +25,7 @@ describe('The fault form', () => {
         .get('select')
         .findAll('option')
         .map((element) => element.text())
+    await page.get('button.more').trigger('click')
     expect(kinds()).toContain('Add learner')
     expect(kinds()).not.toContain('Promote')
     useDraft().setProtocol('two-phase-commit')

@@ -296,7 +296,7 @@ test('Experiment saves what it shows, also a setting that the live run has left 
   const createAddress = vi.spyOn(URL, 'createObjectURL').mockReturnValue('blob:file')
   // The page is shared with other tests, and would follow the download's link.
   vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue()
-  useDraft().setLiveness(true)
+  useDraft().set({ liveness: true, driver: 'simulated' })
   await control.runLive()
   useStageView().show('experiment')
   inSetup(useSaveExperiment)()
@@ -305,11 +305,11 @@ test('Experiment saves what it shows, also a setting that the live run has left 
   expect(JSON.parse(await file.text())).toMatchObject({ liveness: true })
 })
 
-test('Require recovery is offered only for a system that can be simulated', async () => {
+test('Recording and Require recovery are shown only while the experiment sets them', async () => {
   openWorkbench()
   const page = mounted(AllSettings, { comparable: [] })
-  expect(page.text()).toContain('Require recovery')
-  useDraft().setProtocol('etcd')
+  expect(page.text()).not.toMatch(/Recording|Require recovery/)
+  useDraft().set({ liveness: true, recording: 'light' })
   await flushPromises()
-  expect(page.text()).not.toContain('Require recovery')
+  expect(page.text()).toMatch(/Recording.*Require recovery/)
 })

@@ -4,13 +4,13 @@ import { findClosestName } from '../../contract/guard/nearest-key.ts'
 import type { Preset } from '../../contract/preset.ts'
 import { reasonOf, UserError } from '../../contract/user-error.ts'
 import { fileBytesMax } from '../../contract/text-file.ts'
-import { asTemplate } from '../../core/experiment/experiment-format.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { recordedSchedule } from '../../host/experiments/recorded-schedule.ts'
 import { overrideOf } from '../../host/experiments/setting-text.ts'
 import { withRandomFaults, withSettings, type RandomFaults } from '../../host/experiments/setting.ts'
 import { linkedText } from '../../host/experiments/experiment-link.ts'
 import {
+  asTemplate,
   experimentFileOf,
   runnableExperiment,
   unvalidatedExperiment,

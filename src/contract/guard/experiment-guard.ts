@@ -2,7 +2,6 @@ import * as v from 'valibot'
 import { diskChecks, scrubBoundsMs } from '../../core/disk/protection.ts'
 import type { DriverKind, Recording } from '../../core/experiment/experiment.ts'
 import type { ExperimentFile } from '../../core/experiment/experiment-file.ts'
-import { experimentFormat } from '../../core/experiment/experiment-format.ts'
 import { faultKinds } from '../../core/fault/kinds/index.ts'
 import { faultBudgetKinds } from '../../core/model/results/budget.ts'
 import { decreeChoices, openings, workloadIds } from '../../core/model/operation.ts'
@@ -188,8 +187,8 @@ export const experimentNameLengthMax = 200
  */
 export const experimentGuard = record({
   format: v.exactOptional(
-    v.picklist([1, 2, 3, 4, 5, 6, experimentFormat], (issue) =>
-      problem('validation.expectedFormat', { input: describeValue(issue.input), max: experimentFormat }),
+    v.picklist([1, 2, 3, 4, 5, 6, 7], (issue) =>
+      problem('validation.expectedFormat', { input: describeValue(issue.input), max: 7 }),
     ),
   ),
   name: text(experimentNameLengthMax, 1),

@@ -82,6 +82,17 @@ export function withJoinedNodes(
     .reduce((name, { node, beside }) => textFor('fault.joined', { name, node, beside: beside! }), title)
 }
 
+/** Adds where a partition leaves the clients, which decides how many of them can be served. */
+export function withClientPlaces(title: CatalogueText, action: FaultAction): CatalogueText {
+  if (action.kind !== 'partition') return title
+  const { shape, clients, target, groups = [] } = action
+  const named =
+    shape === 'groups' ? groups.flat() : shape === 'isolate' || shape === 'one-way' ? [target!] : []
+  const isAtSites = clients !== 'everywhere' && named.some((name) => siteNameOf(name) !== null)
+  const isAtHome = clients === 'home' && shape !== 'one-way' && shape !== 'ring'
+  return textFor(`fault.clients.${isAtSites ? 'sites' : isAtHome ? 'home' : 'everywhere'}`, { name: title })
+}
+
 /** Words about the files to which another program has done the same thing. */
 export function outsideText(form: 'name' | 'statement', faults: readonly Injection[]): CatalogueText {
   const files = [...new Set(faults.flatMap(({ targets }) => targets))].map((node) => `${node}.db`)

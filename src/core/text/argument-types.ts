@@ -30,6 +30,8 @@ export const argumentTypes: { readonly [name: string]: ArgumentType } = {
       : textFor('text.milliseconds', { value }),
   /** The id of an isolation level. The common levels have a translated name. */
   level: (value) => (hasMessage(`isolation.level.${value}`) ? textFor(`isolation.level.${value}`) : value),
+  /** A node's or a client's words for why a request failed. Those of the built-in protocols are translated. */
+  failure: (value) => (hasMessage(`trace.failure.${value}`) ? textFor(`trace.failure.${value}`) : value),
   /** Transaction ids. */
   txid: txidText,
   /** The name of a checked object, from `objectName`. Counters are named c1, c2, … like clients, and get a label. */

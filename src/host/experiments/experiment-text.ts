@@ -13,6 +13,7 @@ import { protocolInfoOf, findProtocolInfo } from '../../core/protocol/protocol-i
 import { parseJson } from '../user-json.ts'
 
 export { clockFaultWarning } from '../../core/experiment/clock-migration.ts'
+export { asTemplate } from '../../core/experiment/experiment-format.ts'
 export { ineffectiveSettings } from '../../core/experiment/validation/ineffective-settings.ts'
 
 /** Returns a complete, valid experiment, or throws a `UserError`. */

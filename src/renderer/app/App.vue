@@ -18,6 +18,7 @@ import { apiClient } from '../api/api-client.ts'
 import { parseLink } from './navigation/link.ts'
 import { useAddress } from './navigation/use-address.ts'
 import { useCompositionEscape } from './use-composition-escape.ts'
+import { useKeptFocus } from '../kit/use-kept-focus.ts'
 import { useFileNotices } from './use-file-notices.ts'
 import { useRunNotices } from './use-run-notices.ts'
 import { usePlayback } from './use-playback.ts'
@@ -58,6 +59,7 @@ const address = useAddress()
 const showFileNotices = useFileNotices(draftStorage.restore)
 useTheme()
 useCompositionEscape()
+useKeptFocus()
 useShortcuts()
 usePlayback()
 useRunNotices()

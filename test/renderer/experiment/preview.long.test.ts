@@ -325,7 +325,7 @@ test('the duration "Until I stop" makes a sandbox, whose first 20 s are previewe
   await untilStopped().setValue(true)
   await flushPromises()
   const workload = { ...raft.workload, finalReadRetries: 5 }
-  expect(useDraft().experiment).toEqual({ ...raft, workload, durationSeconds: 3_600 })
+  expect(useDraft().experiment).toEqual({ ...raft, format: 3, workload, durationSeconds: 3_600 })
   expect(page.find('[data-field="durationSeconds"]').exists()).toBe(false)
   expect(requests.at(-1)!.experiment).toMatchObject({ durationSeconds: 20, faults: [crash] })
   await answer('Yes')

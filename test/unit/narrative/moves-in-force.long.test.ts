@@ -238,7 +238,10 @@ test('a sandbox’s bars are neither blamed nor cleared, and a partition names t
     why: { faults: ['f3'], effects: [] },
   })
   expect(chartFaults(periods, true, 'en').slice(1)).toMatchObject([
-    { state: 'made', label: 'Partition isolating n1 and n4, later n6 beside n1' },
+    {
+      state: 'made',
+      label: 'Partition isolating n1 and n4, later n6 beside n1, clients split too',
+    },
     { state: 'made', remark: null },
   ])
 })

@@ -630,7 +630,7 @@ describe('The two curves', () => {
     const stale = { result: { data: dataOf('safe', 6, 0) } }
     expect(curvesOf({}, { nowUs: 8e6 }, stale).texts).toContain('Stale reads are allowed')
     const verdicts = [{ check: 'linearizable', answer: 'ok' }]
-    expect(curvesOf({}, { nowUs: 8e6 }, { ...stale, verdicts }).texts).toContain('No violation so far')
+    expect(curvesOf({}, { nowUs: 8e6 }, { ...stale, verdicts }).texts).toContain('Not decided yet')
   })
 
   test('have no count of matches in the name of a traffic change', () => {

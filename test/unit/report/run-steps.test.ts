@@ -5,6 +5,9 @@ import { summaryEvents } from '../../../src/core/narrative/summary-events.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
 import { countDamage } from '../../../src/core/report/steps/step-data.ts'
 import { stepTable } from '../../../src/core/report/steps/step-table.ts'
+import { textFor } from '../../../src/core/text/catalogue-text.ts'
+import { formatText } from '../../../src/core/text/format.ts'
+import type { Language } from '../../../src/core/text/language.ts'
 import { historyOf } from '../../../src/core/trace/history.ts'
 import { stepsOfRun } from '../../../src/host/recording/run-narrative.ts'
 import { runLines } from '../../../src/host/run-store/run-lines.ts'
@@ -193,4 +196,12 @@ test('A bug without a rule says which rule it switches on again', async () => {
     false,
     true,
   ])
+})
+
+test('a built-in protocol’s refusal is translated, and a user’s own words are not', () => {
+  const refusal = (reason: string, language: Language) =>
+    formatText(textFor('steps.single.refused', { time: '1', reason }), language)
+  expect(refusal('no leader known', 'en')).toContain('“no leader known”')
+  expect(refusal('no leader known', 'zh-CN')).not.toMatch(/[a-z]/)
+  expect(refusal('my own reason', 'zh-CN')).toContain('my own reason')
 })

@@ -1,5 +1,5 @@
 /** Turns a run's fault periods into the bars of its chart. */
-import { formatFaultLabel } from '../../narrative/fault-name.ts'
+import { formatFaultLabel, withClientPlaces } from '../../narrative/fault-name.ts'
 import type { FaultPeriod } from '../../narrative/fault-periods.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import { formatText } from '../../text/format.ts'
@@ -42,7 +42,10 @@ export function chartFaults(
   return periods.map(({ faults, title, fromUs, untilUs, isBackground, isBlamed, isByHand, remark }) => ({
     id: faults[0].fault,
     ids: faults.map(({ fault }) => fault),
-    label: formatFaultLabel(title, language),
+    label: formatFaultLabel(
+      'action' in faults[0] ? withClientPlaces(title, faults[0].action) : title,
+      language,
+    ),
     kind: faults[0].kind,
     ...(isBackground && { isBackground }),
     fromUs,

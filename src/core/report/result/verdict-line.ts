@@ -38,8 +38,12 @@ export function verdictOf(run: ChartRun, frame: ChartFrame, isRunning: boolean):
     const mustBeFresh = run.verdicts?.some(
       ({ check, applies }) => isFreshnessCheck(check) && applies !== false,
     )
-    if (data.staleReads && mustBeFresh === false)
+    const { kind, wrong = 0, staleCas = 0 } = run.measures?.curves?.reads ?? {}
+    const hasWrongRead = Boolean(data.staleReads) || (isRunning && wrong + staleCas > 0)
+    if (hasWrongRead && mustBeFresh === false && (data.staleReads || kind === 'stale'))
       return { icon: 'tick', tone: 'good', texts: [worded('staleAllowed')], title, violation: null }
+    if (hasWrongRead && isRunning)
+      return { icon: 'question', tone: 'unknown', texts: [worded('undecidedYet')], title, violation: null }
     const isClear = data.staleReads === 0 && data.lostWrites === 0
     const texts = isRunning ? [worded('soFar')] : [...(isClear ? [worded('clear')] : []), worded('held')]
     return { icon: 'tick', tone: 'good', texts, title, violation: null }

@@ -1,6 +1,7 @@
 import { computed, type ComputedRef } from 'vue'
 import { faultKinds } from '../../../core/fault/kinds/index.ts'
 import type { FaultAction } from '../../../core/model/fault.ts'
+import { partitionClients } from '../../stores/experiment/fault-edits.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useFaults } from '../../stores/actions/use-faults.ts'
@@ -13,7 +14,12 @@ import { useOnWorkbench } from '../../stores/actions/use-on-workbench.ts'
 import { useSimulation } from '../../stores/run/simulation.ts'
 import { useStageView } from '../../stores/run/stage-views.ts'
 
-const isolateLeader: FaultAction = { kind: 'partition', shape: 'isolate', target: 'leader', clients: 'home' }
+const isolateLeader: FaultAction = {
+  kind: 'partition',
+  shape: 'isolate',
+  target: 'leader',
+  clients: partitionClients,
+}
 
 /** The commands that inject and heal faults. Injecting while the playhead is in the past continues the run from there. */
 export function useFaultCommands(): ComputedRef<readonly Command[]> {
@@ -39,7 +45,7 @@ export function useFaultCommands(): ComputedRef<readonly Command[]> {
   return computed(() => [
     injectCommand('crashLeader', { kind: 'crash', target: 'leader' }),
     injectCommand('isolateLeader', isolateLeader),
-    injectCommand('halves', { kind: 'partition', shape: 'halves' }),
+    injectCommand('halves', { kind: 'partition', shape: 'halves', clients: partitionClients }),
     {
       id: 'heal',
       label: t('keys.heal'),

@@ -22,17 +22,20 @@ export function useShortcuts(): void {
   const handleActionKey = useActionKeys()
   /** The control that has the focus only because it was clicked. Beside a run, it leaves Space to the run. */
   let clicked: Element | null = null
+  /** A list that was reached with Tab is operated by typing, so it keeps its letters and digits. */
+  let isTabbing = false
   useEventListener(
     'pointerdown',
     ({ target }) => {
       const isLoose = target instanceof Element && target.closest('[role="menu"], [role="dialog"]') === null
+      isTabbing = false
       clicked = isLoose ? target.closest('button, select') : null
     },
     { capture: true },
   )
 
   function onKeydown(event: KeyboardEvent): void {
-    if (event.key === 'Tab') clicked = null
+    if (event.key === 'Tab') [clicked, isTabbing] = [null, true]
     // Tabs, tables and menus have their own use for arrows.
     if (event.defaultPrevented) return
     const isPalette = (event.ctrlKey || event.metaKey) && event.key.toLowerCase() === 'k'
@@ -44,6 +47,7 @@ export function useShortcuts(): void {
     if (event.ctrlKey || event.metaKey || event.altKey) return
     const isForRun =
       event.key === ' ' && event.target === clicked && stage.showsRun && navigation.runAccess === 'full'
+    if (isTabbing && event.target instanceof HTMLSelectElement && event.key.length === 1) return
     if (!isForRun && isKeyboardCaptured(event, stage.showsRun)) return
     if (event.key === '?') {
       navigation.helpIsOpen = true

@@ -2,6 +2,7 @@
 /** Opens the fault form for the shown run. The fault is injected at the playhead. */
 import { PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka-ui'
 import { computed, ref, shallowRef, watch, watchPostEffect } from 'vue'
+import { ungroupedCount } from '../../../core/experiment/validation/ungrouped-nodes.ts'
 import type { FaultAction } from '../../../core/model/fault.ts'
 import Icon from '../../kit/Icon.vue'
 import { t } from '../../kit/text/text.ts'
@@ -40,6 +41,8 @@ watch(isOpen, () => {
     action.value = withSetting(action.value, 'links' in action.value ? 'links' : 'target', node)
 })
 
+const isIncomplete = computed(() => ungroupedCount(action.value, workbench.experiment) > 0)
+
 /** A field that rejects its text still holds its previous value, which must not be submitted in its place. */
 function submit({ target }: Event): void {
   const invalid = (target as HTMLElement).querySelector<HTMLElement>('[aria-invalid="true"]')
@@ -65,7 +68,7 @@ function submit({ target }: Event): void {
           <FaultForm :action="action" @change="action = $event" />
           <p v-if="limit" class="soft">{{ limit }}</p>
           <div class="actions">
-            <button class="button" type="submit" :disabled="disabledReason !== null">
+            <button class="button" type="submit" :disabled="disabledReason !== null || isIncomplete">
               <Icon name="bolt" />{{
                 workbench.isPast
                   ? t('faults.injectThen', { time: secondsText(workbench.nowUs) })

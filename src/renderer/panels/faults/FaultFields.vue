@@ -155,9 +155,14 @@ function update(next: FaultAction & Meaning): void {
   emit('change', isBetweenSites(next) && !isBetweenSites(action) ? withSetting(next, 'clients', '') : next)
 }
 
+/** During a run, the first group begins at the leader. */
 function setShape(shape: PartitionShape): void {
+  const { ids, nodes, protocol } = workbench
+  const leaders = path === undefined ? nodes.filter(({ up, view }) => up && view?.leads) : []
+  const first = leaders.length === 1 ? ids.indexOf(leaders[0]!.node) : 0
+  const ring = [...ids.slice(first), ...ids.slice(0, first)]
   if (action.kind === 'partition')
-    emit('change', withShape(action, shape, workbench.ids, offeredSelectors(workbench.protocol)[0]))
+    emit('change', withShape(action, shape, ring, offeredSelectors(protocol)[0]))
 }
 
 function setLinks(value: string): void {

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** The form of a fault, in the schedule and during a run: its kind, targets and settings, and then the slot. */
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
+import { ungroupedProblem } from '../../../core/experiment/validation/ungrouped-nodes.ts'
 import { settingsOf } from '../../../core/fault/fault-settings.ts'
 import { faultKinds, isFaultSupported, kindOfFault } from '../../../core/fault/kinds/index.ts'
 import type { FaultAction, FaultKind } from '../../../core/model/fault.ts'
@@ -10,6 +11,7 @@ import ChoiceField from '../../kit/ChoiceField.vue'
 import { localize, t } from '../../kit/text/text.ts'
 import { useFaultLimit } from '../../stores/actions/use-fault-limit.ts'
 import {
+  commonKinds,
   defaultAction,
   defaultsToAllNodes,
   faultGroups,
@@ -54,11 +56,20 @@ const kinds = computed(() => {
       .map((value) => ({ value, label: t(`fault.kind.${value}`), group: t(`fault.group.${group}`) })),
   )
 })
+const hasMore = computed(() => kinds.value.length > commonKinds.length)
+const showsMore = ref(false)
+const shownKinds = computed(() =>
+  showsMore.value || !hasMore.value
+    ? kinds.value
+    : kinds.value
+        .filter(({ value }) => commonKinds.includes(value) || value === action.kind)
+        .map(({ group: _, ...kind }) => kind),
+)
 const kindField = computed(() => ({
   label: t('faults.kind'),
   hint: limit.value ?? '',
   value: action.kind,
-  choices: kinds.value,
+  choices: shownKinds.value,
   onChange: setKind,
 }))
 const description = computed(() =>
@@ -81,7 +92,16 @@ const warnings = computed(() => {
   ].filter((warning) => warning !== false)
 })
 /** The groups of a partition have no field that could show their problem. */
-const groupsProblem = computed(() => editor.problems.find((item) => item.path.startsWith(`${path}.groups`)))
+const groupsProblem = computed(
+  () =>
+    editor.problems.find((item) => item.path.startsWith(`${path}.groups`))?.message ??
+    ungroupedProblem(action, workbench.experiment),
+)
+
+function showMore({ currentTarget }: Event): void {
+  showsMore.value = !showsMore.value
+  ;(currentTarget as Element).previousElementSibling?.querySelector('select')?.focus()
+}
 
 function setKind(kind: string): void {
   const target = defaultsToAllNodes(action.kind) ? null : targetOf(action)
@@ -131,6 +151,17 @@ function change(next: FaultAction & Meaning): void {
     <div class="fields">
       <ChoiceField v-if="path === undefined" v-bind="kindField" />
       <DraftChoiceField v-else :path="`${path}.kind`" v-bind="kindField" />
+      <button
+        v-if="hasMore"
+        class="button narrow more"
+        type="button"
+        :aria-pressed="showsMore"
+        :aria-label="t('faults.moreKinds')"
+        :title="t('faults.moreKinds')"
+        @click="showMore"
+      >
+        {{ t('app.more') }}
+      </button>
       <FaultFields :action="action" v-bind="path === undefined ? {} : { path }" @change="change" />
       <slot />
       <DraftChoiceField
@@ -143,7 +174,7 @@ function change(next: FaultAction & Meaning): void {
         @change="setMoment"
       />
     </div>
-    <p v-if="groupsProblem" class="note wrong" role="alert">{{ localize(groupsProblem.message) }}</p>
+    <p v-if="groupsProblem" class="note wrong" role="alert">{{ localize(groupsProblem) }}</p>
     <p v-for="warning in warnings" :key="warning" class="note warning">{{ warning }}</p>
     <p class="note soft">
       {{ description }}
@@ -190,6 +221,14 @@ function change(next: FaultAction & Meaning): void {
 
 .fields :deep(.wrong) {
   max-width: 260px;
+}
+
+.more {
+  margin: 17px 0 0 -8px;
+}
+
+.more[aria-pressed='true'] {
+  background: var(--hover);
 }
 
 .note {

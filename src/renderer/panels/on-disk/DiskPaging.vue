@@ -37,10 +37,10 @@ function showLater(): void {
       <Icon name="next" />
     </button>
     <button
-      v-if="table.later !== null || onDisk.upTo !== null"
+      v-if="table.stoppedAt !== null || onDisk.upTo !== null"
       class="newest"
       type="button"
-      :title="t(`onDisk.newest.${table.stoppedAt ?? 'paged'}`, { count: table.later?.count ?? 0 })"
+      :title="t(`onDisk.newest.${table.stoppedAt ?? 'paged'}`)"
       @click="onDisk.showNewest()"
     >
       {{ t('onDisk.newest') }}

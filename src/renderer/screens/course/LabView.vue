@@ -270,6 +270,11 @@ const declaredRun = computed(() =>
     : labs.progress.runs[askedAbout.value!.id],
 )
 
+const runSettings = useRunSettings(
+  () => lab.value,
+  () => (step.value?.kind === 'experiment' ? step.value : null),
+  stepGoals,
+)
 // While a board hides the run, the draft is the user's own, so this waits until the step is on the screen.
 watch(
   [
@@ -291,7 +296,6 @@ watch(
   // The lab may have arrived before the code of this screen.
   { flush: 'post', immediate: true },
 )
-useRunSettings(() => (step.value?.kind === 'experiment' ? step.value : null), stepGoals)
 
 watch(
   () => step.value?.id,
@@ -352,7 +356,8 @@ function prepareStage(): void {
   const isLoadingOther = place.source.kind === 'recorded' && !replay.isOpen
   if (replay.isPreview || isLoadingOther || (replay.isOpen && !isOwnRun)) replay.close()
   // A comparison loads its own draft, which also has the compared values.
-  if (staged.value !== undefined && comparison.value === undefined) draft.load(staged.value)
+  if (staged.value !== undefined && comparison.value === undefined)
+    draft.load({ ...staged.value, ...runSettings.entered() })
 }
 
 // Closes an unrelated finished run, which could be mistaken for this step's cluster.
@@ -380,6 +385,8 @@ async function reset(): Promise<void> {
   await notices.attempt(async () => {
     await labs.reset(lab.value?.id ?? id)
     resetCount.value++
+    runSettings.forget()
+    prepareStage()
   })
   selected.value = 0
 }

@@ -2,11 +2,8 @@
 import { until } from '@vueuse/core'
 import { computed, type ComputedRef } from 'vue'
 import type { FaultAction } from '../../../core/model/fault.ts'
-import { isOpenEnded } from '../../../core/experiment/sandbox.ts'
-import { clientIds, without } from '../../../core/model/identity.ts'
-import { nearestHomeOf } from '../../../core/model/settings/sites.ts'
 import { t } from '../../kit/text/text.ts'
-import { targetOf } from '../experiment/fault-edits.ts'
+import { partitionClients, targetOf } from '../experiment/fault-edits.ts'
 import { useWorkbench } from '../run/workbench.ts'
 import { useNotices } from '../ui/notices.ts'
 import { usePendingFaults } from '../run/moves/pending-faults.ts'
@@ -117,19 +114,6 @@ export function useFaults(): Faults {
     })
   }
 
-  /**
-   * Clients are drawn next to their node, so a partition made in the view includes them. In a sandbox, every side should
-   * get traffic, so they reach all sides if one would have no client.
-   */
-  function clientsAcross(sides: readonly (readonly string[])[]): 'home' | 'everywhere' {
-    const { experiment, ids } = workbench
-    const homes = clientIds(experiment.workload.clients).map((client) =>
-      nearestHomeOf(client, ids, experiment),
-    )
-    const isDeserted = sides.some((side) => !side.some((node) => homes.includes(node)))
-    return isDeserted && isOpenEnded(experiment) ? 'everywhere' : 'home'
-  }
-
   async function toggleIsolation(node: string): Promise<void> {
     if (isRequested('partition', node)) return
     if (!(await healNode(node, ['partition'])))
@@ -137,7 +121,7 @@ export function useFaults(): Faults {
         kind: 'partition',
         shape: 'isolate',
         target: node,
-        clients: clientsAcross([[node], without(workbench.ids, [node])]),
+        clients: partitionClients,
       })
   }
 
@@ -154,7 +138,7 @@ export function useFaults(): Faults {
         kind: 'partition',
         shape: 'groups',
         groups: stroke.groups,
-        clients: clientsAcross(stroke.groups),
+        clients: partitionClients,
       })
     if (stroke.kind === 'links') await blockLinks(stroke.links)
   }

@@ -2,7 +2,6 @@ import { useManualRefHistory } from '@vueuse/core'
 import { defineStore } from 'pinia'
 import { computed, ref, shallowRef } from 'vue'
 import type { Draft, Variation } from '../../../contract/draft.ts'
-import type { LivenessRules } from '../../../core/driver/setup.ts'
 import { withoutLivenessMonitor } from '../../../core/experiment/all-faults.ts'
 import { driverCapabilities, type Experiment } from '../../../core/experiment/experiment.ts'
 import { sandboxOf } from '../../../core/experiment/sandbox.ts'
@@ -145,10 +144,8 @@ export const useDraft = defineStore('draft', () => {
     edit(deadlineMs === null ? rest : { ...rest, deadlineMs })
   }
 
-  /** Only the simulator can check liveness. */
-  function setLiveness(liveness: LivenessRules | null): void {
-    const rest = withoutLivenessMonitor(current.value.experiment)
-    edit(liveness === null ? rest : { ...rest, liveness, driver: 'simulated' })
+  function dropLiveness(): void {
+    edit(withoutLivenessMonitor(current.value.experiment))
   }
 
   function setProtocol(id: string): void {
@@ -201,7 +198,7 @@ export const useDraft = defineStore('draft', () => {
     setPolicy,
     setConfig,
     setDeadline,
-    setLiveness,
+    dropLiveness,
     setProtocol,
     removeEnd,
   }

@@ -11,6 +11,21 @@ type Value = number | string
 /** In the order in which forms offer them. */
 export const faultGroups: readonly FaultGroup[] = ['node', 'network', 'disk', 'clock', 'order']
 
+/** The kinds that a lecture uses, which a form offers before the others. */
+export const commonKinds: readonly FaultKind[] = [
+  'crash',
+  'pause',
+  'wipe',
+  'partition',
+  'loss',
+  'delay',
+  'clock',
+  'byzantine',
+]
+
+/** Clients are drawn next to their nodes, so a new partition divides them too, however it is made. */
+export const partitionClients = 'home'
+
 /** Whether a new fault of that kind takes all nodes, whatever the previous target was. */
 export function defaultsToAllNodes(kind: FaultKind): boolean {
   return kind === 'rolling-restart' || kind === 'random-failures'
@@ -20,7 +35,7 @@ export function defaultsToAllNodes(kind: FaultKind): boolean {
 export function defaultAction(kind: FaultKind, target: string, actions: readonly string[] = []): FaultAction {
   if (kind === 'action') return { kind, target, name: actions[0] ?? '' }
   const { targetType, fields = [] } = kindOfFault(kind)
-  if (targetType === 'sides') return { kind: 'partition', shape: 'halves', clients: 'everywhere' }
+  if (targetType === 'sides') return { kind: 'partition', shape: 'halves', clients: partitionClients }
   const settings = fields
     .filter(
       ({ isFileOnly, onlyFor, initialValue }) =>
@@ -59,7 +74,7 @@ export function withShape(
   if (hasTarget({ shape })) return { ...rest, shape, target: target ?? targetDefault }
   if (shape !== 'groups') return { ...rest, shape }
   const half = Math.floor(nodes.length / 2)
-  return { ...rest, shape, groups: [nodes.slice(0, half), nodes.slice(half)] }
+  return { ...rest, shape, groups: [nodes.slice(0, half), nodes.slice(half)].map(byName) }
 }
 
 /** Moves the node into that group, or out of it if it is there already. Empty groups at the end are removed. */
@@ -71,9 +86,13 @@ export function toggledGroups(
   const next = Array.from({ length: Math.max(groups.length, index + 1) }, (_, i) => {
     const others = (groups[i] ?? []).filter((item) => item !== node)
     const joins = i === index && groups[i]?.includes(node) !== true
-    return joins ? [...others, node].sort((a, b) => a.localeCompare(b, 'en', { numeric: true })) : others
+    return joins ? byName([...others, node]) : others
   })
   return next.slice(0, next.findLastIndex((group) => group.length > 0) + 1)
+}
+
+function byName(nodes: readonly NodeId[]): NodeId[] {
+  return nodes.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }))
 }
 
 /** Returns the node or selector that the fault targets; null for a single link and for partitions without a target. */

@@ -69,6 +69,8 @@ export interface DiskLayout {
   firstSubjectOf?(request: OwnRequest, latest: Subject, disks: Disks): Subject
   /** By default, the columns of the latest subjects are compared one by one. */
   firstDisagreement?(disks: Disks): Subject | null
+  /** By default, the last subject. */
+  newest?(disks: Disks): Subject | null
   /** The last index of a file's log. */
   readonly endOf?: (file: DiskFile) => number | null
   /** Orders the subjects that are shown together, if their order of writing would make the columns swap places. */

@@ -191,6 +191,15 @@ export function logLayout<V>(log: LogDeclaration<V>): DiskLayout {
       )
       return first === Infinity ? null : first
     },
+    // An isolated former leader may have the longest log, but its entries are of an earlier epoch.
+    newest({ files }) {
+      const ends = files.flatMap((file) => {
+        const index = file.bounds(table)?.[1]
+        const epoch = index && file.read(table, index, (entry: V) => log.look(entry).epoch)
+        return index === undefined || epoch === undefined ? [] : { index, epoch }
+      })
+      return ends.toSorted((a, b) => b.epoch - a.epoch || b.index - a.index)[0]?.index ?? null
+    },
     endOf: (file) => boundsOf(file)?.[1] ?? null,
   }
 }

@@ -87,7 +87,7 @@ export function readDisks({ protocol, nodes, ...rest }: DiskSource, query: DiskQ
   }
   const requestAnchor =
     query.about === undefined ? followed[0] : (waitingSubject ?? subjectNamed(query.about, subjects))
-  const anchors = { request: requestAnchor ?? null, disagreement }
+  const anchors = { request: requestAnchor ?? null, disagreement, newest: layout.newest?.(disks) ?? null }
   const widthAt = (position: number): number => widthOf(columnsOf(subjects.at(position)!))
   // A committed entry that was overwritten explains the answers to later requests, so it stays in view.
   const isOverwritten = files.some(({ view }) =>
@@ -131,6 +131,9 @@ export function readDisks({ protocol, nodes, ...rest }: DiskSource, query: DiskQ
     }
   })
   const laterCount = subjects.length - 1 - last
+  // Entries beyond the newest are reached only by paging.
+  const endsAtNewest = anchors.newest === null || anchors.newest === subjects.at(subjects.length - 1)
+  const nextPage = Math.min(last + shown.length, subjects.length - 1)
   const listing = listingOf(files, query.file)
   return {
     columns: columns.map(({ head }) => head),
@@ -145,7 +148,10 @@ export function readDisks({ protocol, nodes, ...rest }: DiskSource, query: DiskQ
     later:
       laterCount === 0
         ? null
-        : { upTo: laterCount > shown.length ? subjects.at(last + shown.length)! : null, count: laterCount },
+        : {
+            upTo: laterCount > shown.length || !endsAtNewest ? subjects.at(nextPage)! : null,
+            count: laterCount,
+          },
     stoppedAt,
     hasDisagreement: disagreement !== null,
     own,
@@ -178,7 +184,7 @@ export function locateRequests(
 /** The columns end at `upTo` or the newest subject, unless that would hide the subject of a stop. */
 function chooseSpan(
   subjects: Subjects,
-  anchors: { readonly [stop in Stop]: Subject | null },
+  anchors: { readonly [anchor in Stop | 'newest']: Subject | null },
   widthAt: (position: number) => number,
   { width, upTo, stops }: DiskQuery,
 ): { span: Span; stoppedAt: Stop | null } {
@@ -199,15 +205,15 @@ function chooseSpan(
   }
   const paged = upTo === null ? -1 : subjects.indexOf(upTo)
   if (paged !== -1) return { span: filled(paged, -1), stoppedAt: null }
-  const newest = filled(subjects.length - 1, -1)
+  const newest = filled(anchors.newest === null ? subjects.length - 1 : subjects.indexOf(anchors.newest), -1)
   const stop = stops.find((name) => anchors[name] !== null && subjects.indexOf(anchors[name]) !== -1)
-  const anchor = stop === undefined ? Infinity : subjects.indexOf(anchors[stop]!)
+  if (stop === undefined) return { span: newest, stoppedAt: null }
+  const anchor = subjects.indexOf(anchors[stop]!)
   // Where three subjects fit, the one before the anchor shows what the files still have in common.
   const start =
-    newest[1] - newest[0] >= 2 && anchor > 0 && filled(Math.min(anchor, newest[1]) - 1, 1)[1] >= anchor
-      ? anchor - 1
-      : anchor
-  return start >= newest[0] ? { span: newest, stoppedAt: null } : { span: filled(start, 1), stoppedAt: stop! }
+    newest[1] - newest[0] >= 2 && anchor > 0 && filled(anchor - 1, 1)[1] >= anchor ? anchor - 1 : anchor
+  const isInView = start >= newest[0] && anchor <= newest[1]
+  return isInView ? { span: newest, stoppedAt: null } : { span: filled(start, 1), stoppedAt: stop }
 }
 
 /** One of the latest subjects, by the name that messages have for it. */

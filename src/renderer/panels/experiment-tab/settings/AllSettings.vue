@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The settings that few experiments change, and the protocol's own. */
+/** The settings that few experiments change, and the protocol's own. Those that only a file sets are shown while they are set. */
 import { computed, ref } from 'vue'
 import { settingTitle } from '../../../../core/comparison/setting-label.ts'
 import type { OfferedSetting } from '../../../../core/comparison/varied-settings.ts'
@@ -64,13 +64,6 @@ const configNames = computed(() => {
 })
 const choicesOf = (area: string, values: readonly string[]) =>
   values.map((value) => ({ value, label: t(`${area}.${value}`) }))
-/** The `generator-1` rules are offered only if the experiment, a saved random fault schedule, already uses them. */
-const livenessChoices = computed(() => [
-  ...choicesOf('editor', ['off', 'on']),
-  ...(experiment.value.liveness === 'generator-1'
-    ? [{ value: 'generator-1', label: t('editor.livenessGenerator1') }]
-    : []),
-])
 
 /** The fault budget needs every random fault, of which a long run has thousands, so it is computed only when it is seen. */
 const isOpen = ref(false)
@@ -146,6 +139,7 @@ function compare(path: string): void {
     />
     <RepeatedFaults v-if="experiment.protocol === 'maelstrom' && editor.lock === null" />
     <DraftChoiceField
+      v-if="experiment.recording !== 'full'"
       path="recording"
       :label="t('editor.recording')"
       :value="experiment.recording"
@@ -164,13 +158,13 @@ function compare(path: string): void {
       @change="draft.set({ checks: null })"
     />
     <DraftChoiceField
-      v-if="!isExternal || experiment.liveness !== undefined"
+      v-if="experiment.liveness !== undefined"
       path="liveness"
       :label="t('editor.liveness')"
       :hint="t('editor.livenessHint')"
-      :value="experiment.liveness === true ? 'on' : (experiment.liveness ?? 'off')"
-      :choices="livenessChoices"
-      @change="(choice) => draft.setLiveness(choice === 'on' ? true : null)"
+      value="on"
+      :choices="choicesOf('editor', ['off', 'on'])"
+      @change="draft.dropLiveness"
     />
     <DetectorField />
     <DraftChoiceField

@@ -20,10 +20,11 @@ const randomFaultPlans = { none: {}, triggered: { generator: 3 }, swarm: { swarm
 const randomFaults = computed(() =>
   draft.varied.swarm ? 'swarm' : draft.varied.generator === undefined ? 'none' : 'triggered',
 )
+/** Swarm testing is offered only to a comparison that already uses it. */
 const randomFaultChoices = computed(() => [
   { value: 'none', label: t('campaign.nothing') },
   { value: 'triggered', label: t('campaign.triggeredFaults') },
-  { value: 'swarm', label: t('campaign.swarm') },
+  ...(draft.varied.swarm ? [{ value: 'swarm', label: t('campaign.swarm') }] : []),
 ])
 const count = computed(() => seedCountOf(draft.varied))
 const summary = computed(() =>

@@ -46,6 +46,8 @@ const root = useTemplateRef<HTMLElement>('root')
 const circle = (): HTMLElement => root.value!.querySelector('.node')!
 
 function toggle({ detail: clickCount }: MouseEvent): void {
+  // The second click of a double click would undo the first.
+  if (clickCount > 1) return
   emit('toggle', isPaused.value ? 'pause' : 'crash', look.id)
   // The button may go with the node's state, and would take the keyboard's focus along.
   if (clickCount === 0) circle().focus()
@@ -283,8 +285,14 @@ b {
   background: var(--ground);
 }
 
-.place:not(:hover, :has(:focus-visible)) > .moves {
+.place:not(:hover, :focus-within) > .moves {
   visibility: hidden;
+}
+
+/* Between two Tab stops nothing has a visible focus, and a hidden button could not take it. */
+.place:not(:hover, :has(:focus-visible)) > .moves {
+  opacity: 0;
+  pointer-events: none;
 }
 
 /* The pointer crosses the label and the gap between the circle and the buttons without leaving the node. */

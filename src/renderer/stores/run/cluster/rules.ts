@@ -39,6 +39,8 @@ export const useRules = defineStore('rules', () => {
   const untested = computed(() => {
     const { protocol, experiment, verdicts, isPast } = workbench
     if (all.value.length === 0 || verdicts === null) return null
+    // The count of wrong reads can be ahead of the checks.
+    if (workbench.phase !== 'done' && workbench.measures?.curves?.reads?.wrong) return null
     const afterAllChanges = isPast ? ruleSwitches(protocol!, experiment) : all.value
     return untestedRule(afterAllChanges, verdicts, data.answer)
   })
