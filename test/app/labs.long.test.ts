@@ -420,9 +420,7 @@ test('A lab with a free text is taken, submitted, graded from a zip archive and 
   await app.getByRole('textbox', { name: t('grading.outOf') }).fill('26')
   expect(String(await downloaded(() => user.openFiles('grading.fillGradebook', gradebook)))).toBe(rows('21'))
   await expect(row).toContainText('10.5 of 13 points')
-  await expect(app.getByTestId('gradebook-messages')).toContainText(
-    'Student 002 (line 3) has no matching submission',
-  )
+  await expect(app.getByTestId('gradebook-messages')).toContainText('is entered for Student 002 (line 3)')
   expect(String(await downloaded(() => user.button('grading.saveCsv').click()))).toContain('S001,10.5,13,0,')
   // The headings are in GBK.
   gradebook = {

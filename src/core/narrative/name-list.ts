@@ -9,8 +9,9 @@ export function nameList(names: readonly (string | number)[]): CatalogueText | s
 }
 
 /** Formats names as `n1, n2, n3`, with the comma that the language uses in lists. */
-export function commaList(names: readonly (string | number)[]): CatalogueText | string {
-  if (names.length < 2) return names.join('')
+export function commaList(names: readonly (CatalogueText | string | number)[]): CatalogueText | string {
+  const [first = ''] = names
+  if (names.length < 2) return typeof first === 'number' ? String(first) : first
   // Halving keeps the text shallow. The formatter recurses, and a user's list can have thousands of names.
   const half = Math.ceil(names.length / 2)
   return textFor('story.list', {

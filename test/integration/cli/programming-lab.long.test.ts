@@ -92,7 +92,7 @@ test('a test that a clock stops leaves the points pending, in the gradebook and 
   const book = readGradebook('First name,Last name,ID number\nStudent,001,S001\n') as Gradebook
   const { problems } = fillGradebook(book, [grade], [lab], 'en', { outOf: 5 })
   expect(problems.map((problem) => formatText(problem, 'en'))).toEqual([
-    expect.stringContaining('still pending'),
+    expect.stringContaining('not every step is graded'),
   ])
 })
 

@@ -43,7 +43,7 @@ test.each([
 test('a student without a submission is reported and gets no grade', () => {
   const { text, notes } = fill(canvas, grade('Student 001', 'S1', 0), grade('A nickname', 'S2', 2))
   expect(column(text)).toEqual(['0', '2', ''])
-  expect(notes).toContain('Student 002 (line 6) has no matching submission for “Graded lab”')
+  expect(notes).toContain('no submission for “Graded lab” is entered for Student 002 (line 6)')
   expect(notes).toContain('A nickname [S2] (f2): matched by id alone, to Student 002')
 })
 

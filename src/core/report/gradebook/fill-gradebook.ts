@@ -10,6 +10,7 @@ import {
   studentLabel,
   type SubmissionGrade,
 } from '../../lab/grading/submission.ts'
+import { commaList } from '../../narrative/name-list.ts'
 import type { Language } from '../../text/language.ts'
 import { problemAt, textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { cellNumber, cellValue, csvDocumentText, setCell } from './csv-document.ts'
@@ -83,11 +84,11 @@ function fillColumn(
 ): void {
   messages.notes.push(column.note)
   const matches = matchSubmissions(grades, gradebook, messages)
+  const unmatched: CatalogueText[] = []
   for (const student of gradebook.students) {
     const [name, line] = [fullName(student) || student.platformId, student.row.line]
     const latest = latestGrades(matches.get(student) ?? [])
-    if (latest.length === 0)
-      messages.notes.push(textFor('grades.noMatchingSubmission', { name, line, title }))
+    if (latest.length === 0) unmatched.push(textFor('grades.studentOnLine', { name, line }))
     else if (latest.length === 1) enterGrade(latest[0]!, student, column, messages)
     else
       for (const grade of latest)
@@ -95,6 +96,8 @@ function fillColumn(
           notEntered(grade, textFor('grades.severalSubmissionsMatch', { count: latest.length, line })),
         )
   }
+  if (unmatched.length > 0)
+    messages.notes.push(textFor('grades.noneEntered', { title, students: commaList(unmatched) }))
 }
 
 function matchSubmissions(

@@ -147,6 +147,11 @@ async function fill(): Promise<void> {
   margin-left: 4px;
 }
 
+select {
+  width: auto;
+  margin-left: 4px;
+}
+
 .problem {
   color: var(--violation);
 }
