@@ -4,7 +4,7 @@ import type { TraceEvent } from '../../core/trace/event.ts'
 import { historyOf, type HistoryOperation } from '../../core/trace/history.ts'
 import { summarizeRun, type RunNarrative } from '../../core/narrative/run-summary.ts'
 import { summaryEvents } from '../../core/narrative/summary-events.ts'
-import { stepsOf, type RunStep } from '../../core/report/steps/run-steps.ts'
+import { periodsOf, type RunPeriod } from '../../core/report/periods/run-periods.ts'
 import type { CheckedRun, RunRecord } from './recorded-run.ts'
 import type { RunFile } from './run-file.ts'
 
@@ -19,8 +19,8 @@ export function checkedRunOf(file: RunFile): NarratedRecord {
   }
 }
 
-export function stepsOfRun({ record, summaryEvents: events, history }: NarratedRecord): RunStep[] {
-  return stepsOf({ ...record, events, history })
+export function periodsOfRun({ record, summaryEvents: events, history }: NarratedRecord): RunPeriod[] {
+  return periodsOf({ ...record, events, history })
 }
 
 /** The summary of a headless run. */

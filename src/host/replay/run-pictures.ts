@@ -10,7 +10,12 @@ import {
   picturesOf,
   type Picture,
 } from '../../core/report/result/pictures.ts'
-import { checkedRunOf, narrativeOfRun, stepsOfRun, type NarratedRecord } from '../recording/run-narrative.ts'
+import {
+  checkedRunOf,
+  narrativeOfRun,
+  periodsOfRun,
+  type NarratedRecord,
+} from '../recording/run-narrative.ts'
 import type { RunFile } from '../recording/run-file.ts'
 import { replayedMoments } from './replayed-moments.ts'
 
@@ -43,7 +48,7 @@ function automaticPictures(
   count: number,
   checked: NarratedRecord,
 ): Picture[] {
-  const bestFirst = pictureCandidates(run, stepsOfRun(checked), narrativeOfRun(checked))
+  const bestFirst = pictureCandidates(run, periodsOfRun(checked), narrativeOfRun(checked))
   const candidates = bestFirst.slice(0, count + sparesMax)
   const wanted = candidates.map((candidate) => ({ ...candidate, atUs: candidate.eventUs }))
   return picturesOf(run, candidates, replayedMoments(file, wanted, replayedEventsMax), count)

@@ -33,7 +33,7 @@ export function libraryCalls(library: RunLibrary, folders: LibraryFolders) {
     clusterEvents: (...args: ArgsOf<'clusterEvents'>) => library.clusterEvents(...args),
     narrative: (...args: ArgsOf<'narrative'>) => library.narrative(...args),
     pictures: (...args: ArgsOf<'pictures'>) => library.pictures(...args),
-    steps: (...args: ArgsOf<'steps'>) => library.steps(...args),
+    periods: (...args: ArgsOf<'periods'>) => library.periods(...args),
     family: (id: string) => library.family(id),
     divergence: (first: string, second: string) => library.divergence(first, second),
     messages: (...args: ArgsOf<'messages'>) => library.messages(...args),

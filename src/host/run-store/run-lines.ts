@@ -20,11 +20,11 @@ import { formatText, formatKey } from '../../core/text/format.ts'
 import { formatSummaryLine, type RunNarrative } from '../../core/narrative/run-summary.ts'
 import { checkName, verdictLabel } from '../../core/narrative/verdict-text.ts'
 import type { CheckedRun, RunRecord } from '../recording/recorded-run.ts'
-import { narrativeOfRun, stepsOfRun } from '../recording/run-narrative.ts'
+import { narrativeOfRun, periodsOfRun } from '../recording/run-narrative.ts'
 import { statusColumn } from '../status-column.ts'
 import { resultLines, type ShownRun } from './result-lines.ts'
 import { siteTable } from '../../core/report/site-figures.ts'
-import { stepTable } from '../../core/report/steps/step-table.ts'
+import { periodTable } from '../../core/report/periods/period-table.ts'
 import { padToWidth, widthOf, wrapToWidth } from '../../core/text/display-width.ts'
 import { wasSandbox } from '../../core/workload/workload.ts'
 
@@ -36,8 +36,8 @@ const hintedFaultsMax = 12
 const indent = ' '.repeat(10)
 
 /**
- * A run's output for the terminal: its result, and with `verbose` the steps, summary, checks, figures and faults. A sandbox
- * always has its steps, and a Maelstrom test the rest, because that is what they are run for.
+ * A run's output for the terminal: its result, and with `verbose` the periods, summary, checks, figures and faults. A sandbox
+ * always has its periods, and a Maelstrom test the rest, because that is what they are run for.
  */
 export function runLines(
   checked: CheckedRun,
@@ -67,12 +67,12 @@ export function runLines(
   if (!verbose && !isProgram)
     return [
       ...resultLines(run, runSummary.result, language, { isRound }),
-      ...(wasSandbox(experiment) ? stepLines(checked, language) : []),
+      ...(wasSandbox(experiment) ? periodLines(checked, language) : []),
     ]
   const omittedIds = without?.split(',').map((id) => id.trim()) ?? []
   return [
     ...resultLines(run, runSummary.result, language, { hasDetails: true }),
-    ...(verbose ? stepLines(checked, language) : []),
+    ...(verbose ? periodLines(checked, language) : []),
     '',
     ...runSummary.lines.map((line) => formatSummaryLine(line, language)),
     ...saidLines(runSummary, language),
@@ -96,14 +96,14 @@ export function runLines(
   ]
 }
 
-function stepLines(checked: CheckedRun, language: Language): string[] {
-  const { header, shares, rows, legend } = stepTable(
-    stepsOfRun(checked),
+function periodLines(checked: CheckedRun, language: Language): string[] {
+  const { header, shares, rows, legend } = periodTable(
+    periodsOfRun(checked),
     protocolInfoOf(checked.record.experiment),
     language,
   )
   const all = [header, ...rows.map(({ cells }) => cells)]
-  // A step's number and time are never broken.
+  // A period's number and time are never broken.
   const widths = shares.map((share, i) =>
     Math.min(i < 2 ? Infinity : share - 2, Math.max(...all.map((cells) => widthOf(cells[i]!)))),
   )

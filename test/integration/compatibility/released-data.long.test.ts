@@ -17,7 +17,7 @@ import type { Verdict } from '../../../src/core/model/verdict.ts'
 import type { ReportDocument } from '../../../src/core/report/document.ts'
 import type { IncidentAccount } from '../../../src/core/report/happened/account.ts'
 import type { Side } from '../../../src/core/report/lab/side-by-side.ts'
-import type { RunStep } from '../../../src/core/report/steps/run-steps.ts'
+import type { RunPeriod } from '../../../src/core/report/periods/run-periods.ts'
 import type { MoveRow } from '../../../src/core/trace/move-row.ts'
 import { readRunFile } from '../../../src/host/recording/run-file.ts'
 import { parsePlayState } from '../../../src/renderer/stores/library/play-address.ts'
@@ -467,7 +467,7 @@ async function checkSandboxes(
       places: places.join(),
     }
     expect(shown, id).toMatchObject(sandbox)
-    const rows = await ask<RunStep[]>('runs.steps', id)
+    const rows = await ask<RunPeriod[]>('runs.periods', id)
     expect(rows.filter(({ kind }) => kind === 'move').length, id).toBeGreaterThanOrEqual(steps)
   }
   for (const { id, atUs, nodes } of snapshots)

@@ -8,7 +8,7 @@ import { experimentDefaults, type Experiment } from '../../../src/core/experimen
 import { measure } from '../../../src/core/measure/measures.ts'
 import { commaList } from '../../../src/core/narrative/name-list.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
-import { stepsOf } from '../../../src/core/report/steps/run-steps.ts'
+import { periodsOf } from '../../../src/core/report/periods/run-periods.ts'
 import { summarizeRun } from '../../../src/core/narrative/run-summary.ts'
 import { workloadDefaults } from '../../../src/core/workload/workload.ts'
 import { useNavigation } from '../../../src/renderer/stores/ui/navigation.ts'
@@ -134,9 +134,9 @@ describe('The summary of a run', () => {
         'runs.open': () => Promise.resolve({ ...recorded, measures: measure(events) }),
         'runs.window': () => Promise.resolve({ before, events, of: events.length }),
         'runs.messages': () => Promise.resolve(none),
-        'runs.steps': () =>
+        'runs.periods': () =>
           Promise.resolve(
-            stepsOf({ ...recorded, measures: measure(events), durationUs: 5e6, events, history: [] }),
+            periodsOf({ ...recorded, measures: measure(events), durationUs: 5e6, events, history: [] }),
           ),
       }),
     )

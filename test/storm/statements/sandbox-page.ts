@@ -12,8 +12,8 @@ import { summaryFilter } from '../../../src/core/narrative/summary-events.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
 import type { ReportDocument } from '../../../src/core/report/document.ts'
 import { renderReport } from '../../../src/core/report/report.ts'
-import { stepsOf } from '../../../src/core/report/steps/run-steps.ts'
-import { stepTable } from '../../../src/core/report/steps/step-table.ts'
+import { periodsOf } from '../../../src/core/report/periods/run-periods.ts'
+import { periodTable } from '../../../src/core/report/periods/period-table.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { historyOf } from '../../../src/core/trace/history.ts'
@@ -98,15 +98,15 @@ function serviceIn(document: ReportDocument, trace: readonly TraceEvent[]): stri
   const run = { ...document, measures, verdicts: [], history: historyOf(trace) }
   const { service } = resultText(resultOf({ ...run, narratedEvents: events, endUs: run.durationUs }), 'en')
   // The fate of a write is no statement about service, and may be settled after the end.
-  const steps = stepsOf({ ...run, events }).map((step) => ({
+  const steps = periodsOf({ ...run, events }).map((step) => ({
     ...step,
     singles: step.singles.map((single) => ({ ...single, fate: null })),
   }))
-  const { rows } = stepTable(steps, info, 'en')
+  const { rows } = periodTable(steps, info, 'en')
   return JSON.stringify([
     service.state,
     service.text,
-    rows.filter(({ step }) => step?.kind !== 'after').map(({ cells }) => cells.slice(3, 5)),
+    rows.filter(({ period }) => period?.kind !== 'after').map(({ cells }) => cells.slice(3, 5)),
     failoverMsOf({ ...run, narratedEvents: events, endUs: run.durationUs }),
     measures.leaderChanges,
     measures.availability,

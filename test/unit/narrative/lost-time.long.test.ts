@@ -11,8 +11,8 @@ import { resultOf } from '../../../src/core/narrative/run-summary.ts'
 import { layoutChart } from '../../../src/core/report/result/chart.ts'
 import { markupText } from '../../../src/core/report/result/markup.ts'
 import { resultPage } from '../../../src/core/report/result/result-page.ts'
-import { stepsOf } from '../../../src/core/report/steps/run-steps.ts'
-import { stepTable } from '../../../src/core/report/steps/step-table.ts'
+import { periodsOf } from '../../../src/core/report/periods/run-periods.ts'
+import { periodTable } from '../../../src/core/report/periods/period-table.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 import { historyOf } from '../../../src/core/trace/history.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
@@ -80,7 +80,7 @@ function resultTexts({ run: { trace }, ...checked }: Profiled) {
     ...resultText(result, 'en'),
     lead: formatText(result.why.lead, 'en').replaceAll(/\s/g, ' '),
     chineseLead: formatText(result.why.lead, 'zh-CN'),
-    reasons: stepTable(stepsOf(stepped), null, 'en').rows.map(({ reason }) => reason),
+    reasons: periodTable(periodsOf(stepped), null, 'en').rows.map(({ reason }) => reason),
     chart: markupText(layoutChart(page, { width: 1_200, language: 'en' }).draw()),
   }
 }

@@ -423,7 +423,7 @@ describe('The two curves', () => {
         fromUs: at * 1e6,
       }),
     )
-    const { svg, texts, rows } = curvesOf({}, { rows: ['steps', ...curveRows] }, { steps })
+    const { svg, texts, rows } = curvesOf({}, { rows: ['steps', ...curveRows] }, { numberedPeriods: steps })
     const markers = [...svg.matchAll(/data-step-marker="(.*?)">.*?<text[^>]* x="([\d.]+)"/g)]
     const xs = markers.map(([, , x]) => Number(x))
     expect([rows[0], markers.map(([, number]) => number)]).toEqual(['steps', ['1', '2–9', '10', '11']])

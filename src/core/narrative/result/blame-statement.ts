@@ -7,7 +7,7 @@ import { faultName, faultRoles } from '../fault-name.ts'
 import { withRealEnds } from '../fault-periods.ts'
 import type { MeasuredRun } from '../key-figures/figure-source.ts'
 import { textList } from '../name-list.ts'
-import { actionName } from '../step-moves.ts'
+import { actionName } from '../period-moves.ts'
 import type { WhyAnswer } from './result.ts'
 import { actingBefore, interventionSentences } from './moves-in-force.ts'
 

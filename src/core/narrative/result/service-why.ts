@@ -7,13 +7,13 @@ import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { wasSandbox } from '../../workload/workload.ts'
 import type { MeasuredRun } from '../key-figures/figure-source.ts'
 import { nameList } from '../name-list.ts'
-import type { RunWithMoves } from '../step-moves.ts'
+import type { RunWithMoves } from '../period-moves.ts'
 import { faultsBefore, faultSentences } from './blame-statement.ts'
 import { ruleFacts, settingFacts } from './harm-facts.ts'
-import { harmedSteps, worstStep, type HarmedStep } from './harmed-steps.ts'
+import { harmedPeriods, worstPeriod, type HarmedPeriod } from './harmed-periods.ts'
 import type { ServiceAnswer } from './result.ts'
 import { serviceBlame, type ServiceBlame } from './service-blame.ts'
-import { movesText, stepSentence, waitText } from './step-sentence.ts'
+import { movesText, periodSentence, waitText } from './period-sentence.ts'
 
 /** `events` are all of the run's summary events, from which its steps are numbered. */
 export type ExplainedRun = MeasuredRun & Pick<RunWithMoves, 'events'>
@@ -21,7 +21,7 @@ export type ExplainedRun = MeasuredRun & Pick<RunWithMoves, 'events'>
 /** The step that is explained, and what is known about its harm. */
 interface Account {
   /** Undefined if only start-up had late requests. */
-  readonly step: HarmedStep | undefined
+  readonly step: HarmedPeriod | undefined
   /** The number of the step in which its harm began. */
   readonly origin: number
   readonly decidingFault?: string | undefined
@@ -37,9 +37,9 @@ export function serviceWhy(
   run: ExplainedRun,
   service: ServiceAnswer,
 ): { sentences: CatalogueText[]; hasMechanism: boolean; blamed: ServiceBlame } {
-  const steps = harmedSteps(run, run.endUs)
+  const steps = harmedPeriods(run, run.endUs)
   const period = run.measures.worst!
-  const step = worstStep(steps, period)
+  const step = worstPeriod(steps, period)
   const reasoned = step === undefined || step.examples.length === 0 ? null : reasonedAccount(run, step)
   const blamed = serviceBlame(run, service, reasoned !== null && reasoned.mechanism.length > 0)
   const account = reasoned ?? observedAccount(run, step, blamed)
@@ -65,8 +65,8 @@ export function serviceWhy(
   return { sentences, hasMechanism: mechanism.length > 0 || bug !== null, blamed }
 }
 
-function reasonedAccount(run: ExplainedRun, step: HarmedStep): Account {
-  const { lead, sequel, evidence, origin, decidingFault } = stepSentence(step, run)
+function reasonedAccount(run: ExplainedRun, step: HarmedPeriod): Account {
+  const { lead, sequel, evidence, origin, decidingFault } = periodSentence(step, run)
   return {
     step,
     origin,
@@ -79,7 +79,7 @@ function reasonedAccount(run: ExplainedRun, step: HarmedStep): Account {
 /** The cluster's states say what they can about the period of the answer about service. A run of 0.9.0 keeps its wait. */
 function observedAccount(
   { measures }: ExplainedRun,
-  step: HarmedStep | undefined,
+  step: HarmedPeriod | undefined,
   { observed }: ServiceBlame,
 ): Account {
   const { largestWait, lostTime } = measures
@@ -109,7 +109,7 @@ function moveSentences(run: ExplainedRun, { step, origin, mechanism }: Account):
   ]
 }
 
-function otherSteps(steps: readonly HarmedStep[]): CatalogueText[] {
+function otherSteps(steps: readonly HarmedPeriod[]): CatalogueText[] {
   const numbers = steps.flatMap(({ number }) => number || [])
   const count = numbers.length
   if (steps.length === 0) return []

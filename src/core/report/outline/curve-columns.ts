@@ -13,7 +13,7 @@ import { moveRow } from '../result/move-row.ts'
 import { readRow } from '../result/read-row.ts'
 import { replicaRow } from '../result/replica-row.ts'
 import { lateRow } from '../result/request-row.ts'
-import { stepRow } from '../result/step-row.ts'
+import { periodRow } from '../result/period-row.ts'
 import { verdictOf, verdictRow } from '../result/verdict-line.ts'
 import { namesWidth, pageWidth } from '../style.ts'
 import { wording } from './outline.ts'
@@ -132,7 +132,7 @@ function rowsOf(run: ChartRun, frame: ChartFrame, isNarrow: boolean): Rows {
         : fault,
     )
   return {
-    steps: hasRow('steps', run) && stepRow(run.steps, frame),
+    steps: hasRow('steps', run) && periodRow(run.numberedPeriods, frame),
     faults: faultRows(faults, frame, endUs),
     moves: hasRow('moves', run) && moveRow(run, frame),
     availability: hasRow('availability', run) && availabilityRow(run, frame, curve, false),

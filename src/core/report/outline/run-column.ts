@@ -7,14 +7,14 @@ import type { ReportDocument } from '../document.ts'
 import { reportOverviewOf, type ReportOverview } from '../report-overview.ts'
 import type { Picture } from '../result/pictures.ts'
 import type { Block, Cell, NamedRow } from '../sections.ts'
-import { stepsOf, type RunStep } from '../steps/run-steps.ts'
+import { periodsOf, type RunPeriod } from '../periods/run-periods.ts'
 import { wording } from './outline.ts'
 
 export interface RunColumn extends ReportOverview {
   readonly document: ReportDocument
   /** `A · Raft`; null for a run on its own. */
   readonly name: string | null
-  readonly steps: readonly RunStep[]
+  readonly periods: readonly RunPeriod[]
   readonly pictures: readonly Picture[]
   /** The number of its first picture. The chart is figure 1. */
   readonly firstFigure: number
@@ -29,7 +29,7 @@ export function runColumns(documents: readonly ReportDocument[], language: Langu
     const overview = reportOverviewOf(document, language)
     return {
       ...overview,
-      steps: stepsOf({ ...document, events: overview.page.events }),
+      periods: periodsOf({ ...document, events: overview.page.events }),
       document,
       name: other === undefined ? null : ['AB'[i], ...distinction(document, other, language)].join(' · '),
       pictures: pictures[i]!,

@@ -11,7 +11,7 @@ import { evidenceBlocks } from '../evidence-section.ts'
 import { joinSentences } from '../report-overview.ts'
 import { showsSequence } from '../result/result-page.ts'
 import { paragraphs, type Block, type Report } from '../sections.ts'
-import { stepTable } from '../steps/step-table.ts'
+import { periodTable } from '../periods/period-table.ts'
 import { listedVerdicts } from '../verdict-summary.ts'
 import { momentFigures } from './moment-figures.ts'
 import { caption, linkBlock, outlinedReport, wording, type AuthorWords } from './outline.ts'
@@ -53,7 +53,7 @@ export function runReport(
         ...figures,
       ],
       happened: runs.flatMap((run, i) => [
-        ...stepBlocks(run, i + (figures.length > 0 ? 2 : 1), language),
+        ...periodBlocks(run, i + (figures.length > 0 ? 2 : 1), language),
         ...momentFigures(
           run,
           runs.flatMap(({ pictures }) => pictures),
@@ -71,10 +71,10 @@ export function runReport(
   )
 }
 
-function stepBlocks(run: RunColumn, number: number, language: Language): Block[] {
-  const { header, shares, rows, legend } = stepTable(run.steps, run.page.protocol ?? null, language)
-  const lines = rows.flatMap(({ step, cells, reason }) => [
-    { cells, bold: step === null ? null : 2 },
+function periodBlocks(run: RunColumn, number: number, language: Language): Block[] {
+  const { header, shares, rows, legend } = periodTable(run.periods, run.page.protocol ?? null, language)
+  const lines = rows.flatMap(({ period, cells, reason }) => [
+    { cells, bold: period === null ? null : 2 },
     ...(reason === undefined ? [] : [{ cells: ['', '', reason], bold: null }]),
   ])
   const layout = { shares, boldColumns: lines.map(({ bold }) => bold) }

@@ -16,7 +16,7 @@ import { answersBlock, textChart } from '../result-blocks.ts'
 import { answerViews } from '../result/answers.ts'
 import { element, markupText } from '../result/markup.ts'
 import type { ResultPage } from '../result/result-page.ts'
-import { numberedSteps } from '../result/step-row.ts'
+import { numberedPeriods } from '../result/period-row.ts'
 import { paragraphs, type Block, type Cell } from '../sections.ts'
 import { labelLine } from '../table.ts'
 import { curveColumns } from './curve-columns.ts'
@@ -67,8 +67,11 @@ function answerCell({ result }: ResultPage, index: number, language: Language): 
 
 function curveBlocks(runs: readonly RunColumn[], language: Language): Block[] {
   const span = { fromUs: 0, untilUs: Math.max(1_000, ...runs.map(({ page }) => page.endUs)) }
-  const hasSteps = runs.some(({ steps }) => numberedSteps(steps).length > 0)
-  const columns = runs.map(({ page, name, steps }) => ({ run: hasSteps ? { ...page, steps } : page, name }))
+  const hasPeriods = runs.some(({ periods }) => numberedPeriods(periods).length > 0)
+  const columns = runs.map(({ page, name, periods }) => ({
+    run: hasPeriods ? { ...page, numberedPeriods: periods } : page,
+    name,
+  }))
   const sentences = [
     'outline.curve.caption',
     ...(runs.some(({ page }) => page.measures.lostTime) ? ['outline.curve.late'] : []),

@@ -14,7 +14,7 @@ import type { DataAnswer, Result } from '../../narrative/result/result.ts'
 import type { ProtocolInfo } from '../../protocol/contract.ts'
 import type { CatalogueText } from '../../text/catalogue-text.ts'
 import type { TraceEvent } from '../../trace/event.ts'
-import type { RunStep } from '../steps/run-steps.ts'
+import type { RunPeriod } from '../periods/run-periods.ts'
 import type { ChartFault } from './chart-faults.ts'
 import type { Content } from './markup.ts'
 import { hasInterventions } from '../../model/intervention.ts'
@@ -52,8 +52,8 @@ export interface ChartRun {
   readonly events?: readonly TraceEvent[]
   /** For the row of clients: those of the time shown, or null if they are too many. */
   readonly requests?: readonly ClientRequest[] | null
-  /** The rows of the table of steps. Empty while they are being read, so that their row keeps its room. */
-  readonly steps?: readonly ChartStep[]
+  /** The rows of the table of periods. Empty while they are being read, so that their row keeps its room. */
+  readonly numberedPeriods?: readonly ChartPeriod[]
   /** The result of a search for the point of no return. */
   readonly curve?: readonly FailureProbability[]
   /** The bounds that a lab's step checks. */
@@ -68,7 +68,7 @@ export interface ChartRun {
   readonly attempt?: { readonly calledUs: number; readonly actions: readonly TakenAction[] }
 }
 
-export type ChartStep = Pick<RunStep, 'number' | 'fromUs'>
+export type ChartPeriod = Pick<RunPeriod, 'number' | 'fromUs'>
 
 /** A bound on a figure of the whole run, or of its fault. It is drawn in the row that shows that figure over time. */
 export interface ChartLimit {
@@ -145,7 +145,7 @@ export function hasRow(id: ChartRowId, run: ChartRun): boolean {
     case 'replicas':
       return measures === null || Boolean(measures.curves?.upToDate)
     case 'steps':
-      return run.steps !== undefined
+      return run.numberedPeriods !== undefined
     case 'moves':
       return run.attempt !== undefined || hasInterventions(experiment ?? {})
     case 'damage':

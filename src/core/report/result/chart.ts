@@ -36,7 +36,7 @@ import { replicaRow } from './replica-row.ts'
 import { requestRow, requestStacks } from './request-row.ts'
 import { latencyRow, seriesRow, violationRateRow } from './series-rows.ts'
 import { sharedFaultRow } from './shared-fault-row.ts'
-import { stepRow } from './step-row.ts'
+import { periodRow } from './period-row.ts'
 import { verdictOf, verdictRow, type VerdictLine } from './verdict-line.ts'
 
 export type { ChartRun }
@@ -173,7 +173,7 @@ export function layoutChart(run: ChartRun, options: ChartOptions): ChartLayout {
       case 'faults':
         return faultLines
       case 'steps':
-        return stepRow(run.steps, frame)
+        return periodRow(run.numberedPeriods, frame)
       case 'moves':
         return moveRow(run, frame)
       case 'nodes':

@@ -13,9 +13,9 @@ import type { RunMoment } from '../../replay/segment.ts'
 import { textFor, verbatim, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { ClusterScene, SceneDisks } from '../cluster/scene.ts'
 import type { ChosenMoment } from '../run-about.ts'
-import { worstFirst, type RunStep } from '../steps/run-steps.ts'
-import { damageOf } from '../steps/step-data.ts'
-import { instantUs } from '../../narrative/step-moves.ts'
+import { worstFirst, type RunPeriod } from '../periods/run-periods.ts'
+import { damageOf } from '../periods/period-data.ts'
+import { instantUs } from '../../narrative/period-moves.ts'
 import {
   picturedCluster,
   stateTable,
@@ -26,7 +26,7 @@ import {
   type PicturedRun,
 } from './pictured-cluster.ts'
 
-/** The cluster during or at the end of a step, in a counterexample, or at a moment that the author chose. Its title is its caption. */
+/** The cluster during or at the end of a period, in a counterexample, or at a moment that the author chose. Its title is its caption. */
 export interface Picture extends ClusterScene, RunMoment {
   /** The time that the caption states. A write shows only a little later. */
   readonly eventUs: number
@@ -49,7 +49,7 @@ export interface ReplayedMoment {
 }
 
 type Caption = Pick<Picture, 'title' | 'eventUs' | 'anomaly'> & {
-  /** The waiting clients that the step's row names. By default, the caption names all. */
+  /** The waiting clients that the period's row names. By default, the caption names all. */
   readonly clients?: readonly ClientId[]
 }
 type Shot = Caption & { readonly state: ReplayedMoment }
@@ -63,15 +63,15 @@ export interface Candidate extends Caption {
 
 type Narrated = Pick<RunNarrative, 'moments' | 'contradiction'>
 
-/** The moments that are worth a picture, the best first: those of a counterexample, and those of the worst steps. */
+/** The moments that are worth a picture, the best first: those of a counterexample, and those of the worst periods. */
 export function pictureCandidates(
   run: PicturedRun,
-  steps: readonly RunStep[],
+  periods: readonly RunPeriod[],
   narrative: Narrated,
 ): Candidate[] {
-  const withinRun = steps.filter(({ kind }) => kind !== 'after')
+  const withinRun = periods.filter(({ kind }) => kind !== 'after')
   const healedUs = finalHealingUs(run, withinRun.at(-1)!.untilUs)
-  return [...counterexampleMoments(narrative, healedUs), ...stepMoments(run, withinRun, healedUs)]
+  return [...counterexampleMoments(narrative, healedUs), ...periodMoments(run, withinRun, healedUs)]
 }
 
 /** A live run's final healing may come a little before its end. */
@@ -100,30 +100,31 @@ function counterexampleMoments({ moments, contradiction }: Narrated, healedUs: n
 }
 
 /**
- * A moment of each move's step, the worst first: one during its harm, or else its last. Then comes the end of the worst
- * step, if its harm was over by then, or else the cluster before the first move.
+ * A moment of each move's period, the worst first: one during its harm, or else its last. Then comes the end of the worst
+ * period, if its harm was over by then, or else the cluster before the first move.
  */
-function stepMoments(run: PicturedRun, steps: readonly RunStep[], healedUs: number): Candidate[] {
-  const lasting = steps.filter(
+function periodMoments(run: PicturedRun, periods: readonly RunPeriod[], healedUs: number): Candidate[] {
+  const lasting = periods.filter(
     ({ kind, movedUs, untilUs }) => kind === 'move' && untilUs - movedUs >= instantUs,
   )
-  const titleOf = (form: string, { number, names }: RunStep): CatalogueText =>
+  const titleOf = (form: string, { number, names }: RunPeriod): CatalogueText =>
     textFor(`steps.picture.${form}`, {
       number,
       name: names.map(({ text }) => text).reduce((first, second) => textFor('text.both', { first, second })),
     })
   const plain = { anomaly: null, nodes: [], names: [] }
-  const endOf = (step: RunStep): Candidate => ({
+  const endOf = (period: RunPeriod): Candidate => ({
     ...plain,
-    title: titleOf(steps.length === 1 ? 'end' : step.kind, step),
-    eventUs: Math.max(0, firstEffectUs(run, Math.min(step.untilUs, healedUs)) - 1),
-    clients: step.requests.waiting,
+    title: titleOf(periods.length === 1 ? 'end' : period.kind, period),
+    eventUs: Math.max(0, firstEffectUs(run, Math.min(period.untilUs, healedUs)) - 1),
+    clients: period.requests.waiting,
   })
-  const during = (step: RunStep): Candidate | null => {
-    // Clients that still wait, and damaged data, show best at the step's end.
-    const harm = step.requests.waiting.length + damageOf(step.data) > 0 ? null : harmIn(step, run.measures)
+  const during = (period: RunPeriod): Candidate | null => {
+    // Clients that still wait, and damaged data, show best at the period's end.
+    const harm =
+      period.requests.waiting.length + damageOf(period.data) > 0 ? null : harmIn(period, run.measures)
     if (harm === null) return null
-    const title = titleOf('during', step)
+    const title = titleOf('during', period)
     const client = harm.failed === undefined ? null : clientList([harm.failed])
     return {
       ...plain,
@@ -132,26 +133,26 @@ function stepMoments(run: PicturedRun, steps: readonly RunStep[], healedUs: numb
     }
   }
   const worst = worstFirst(lasting)
-  const last = worst[0] !== undefined && during(worst[0]) !== null ? worst[0] : steps[0]!
-  return [...worst.map((step) => during(step) ?? endOf(step)), endOf(last)]
+  const last = worst[0] !== undefined && during(worst[0]) !== null ? worst[0] : periods[0]!
+  return [...worst.map((period) => during(period) ?? endOf(period)), endOf(last)]
 }
 
 /**
- * The middle of the longest wait among the requests that missed their deadline in the step, or the end of a request that
+ * The middle of the longest wait among the requests that missed their deadline in the period, or the end of a request that
  * `failed` too quickly to have waited. Null if none missed it.
  */
 function harmIn(
-  step: RunStep,
+  row: RunPeriod,
   measures: Measures,
 ): { readonly atUs: number; readonly failed?: ClientId } | null {
-  const period = { fromUs: step.movedUs, untilUs: step.untilUs }
+  const period = { fromUs: row.movedUs, untilUs: row.untilUs }
   const { misses } = measures.series.requests
   if (misses === undefined) {
     // So many requests are not listed.
     const outage = greatest(overlapping(measures.outages, period), (span) => overlapUs(span, period))
     return outage === undefined ? null : { atUs: middleUs(common(outage, period)) }
   }
-  // A request that was overdue before the move is the harm of an earlier step.
+  // A request that was overdue before the move is the harm of an earlier period.
   const own = misses.filter(
     ({ fromUs, untilUs }) =>
       fromUs + 1000 * measures.deadlineMs > period.fromUs &&

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The result of a run: three answers, one chart, its steps, at most three pictures, Details, and the steps to a violation. */
+/** The result of a run: three answers, one chart, its periods, at most three pictures, Details, and the steps to a violation. */
 import { missedLabels } from '../../../core/comparison/missed-moves.ts'
 import { computed, useTemplateRef, watch } from 'vue'
 import { liveLine } from '../../../core/report/live-line.ts'
@@ -7,7 +7,7 @@ import { testedCounts, testedText } from '../../../core/narrative/tested-text.ts
 import { answersMarkup, answerViews } from '../../../core/report/result/answers.ts'
 import { curveRows, type ChartRowId } from '../../../core/report/result/chart-rows.ts'
 import { resultPage, showsSequence } from '../../../core/report/result/result-page.ts'
-import { numberedSteps } from '../../../core/report/result/step-row.ts'
+import { numberedPeriods } from '../../../core/report/result/period-row.ts'
 import { useElementSize } from '../../kit/element-size.ts'
 import { MarkupView } from '../../kit/drawing/markup-view.ts'
 import { currentLanguage, localize, t } from '../../kit/text/text.ts'
@@ -28,7 +28,7 @@ import ResultRemedies from '../result/ResultRemedies.vue'
 import CompareButton from './CompareButton.vue'
 import { useStepView } from '../chart/use-workbench-chart.ts'
 import SequenceDiagram from './SequenceDiagram.vue'
-import StepTable from './StepTable.vue'
+import PeriodTable from './PeriodTable.vue'
 import SummaryDetails from './SummaryDetails.vue'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useDeadlines } from '../../stores/library/deadlines.ts'
@@ -113,26 +113,26 @@ const fetchedPictures = useQuery(
   // A lab's hidden bug (`secret`) may be revealed while its run is open.
   { revision: () => [workbench.experiment.secret, momentEdits.revision] },
 )
-const runSteps = useQuery(
-  'runs.steps',
+const runPeriods = useQuery(
+  'runs.periods',
   () => (savedId.value === null ? null : [savedId.value, ...deadlines.parameter(savedId.value)]),
   { revision: () => workbench.experiment.secret },
 )
 const pictures = computed(() => (stage.showsCounterexample ? [] : (fetchedPictures.data.value ?? [])))
-const showsSteps = computed(() => !narrowed.value && !stage.showsCounterexample)
-/** The chart numbers the steps only above their table. A run with faults has their row before they have been read. */
-const steppedPage = computed(() => {
-  if (page.value === null || !showsSteps.value) return page.value
-  const numbered = numberedSteps(runSteps.data.value)
-  const awaitsSteps = runSteps.pending.value && page.value.faults.length > 0
-  return numbered.length > 0 || awaitsSteps ? { ...page.value, steps: numbered } : page.value
+const showsPeriods = computed(() => !narrowed.value && !stage.showsCounterexample)
+/** The chart numbers the periods only above their table. A run with faults has their row before they have been read. */
+const numberedPage = computed(() => {
+  if (page.value === null || !showsPeriods.value) return page.value
+  const numbered = numberedPeriods(runPeriods.data.value)
+  const awaitsPeriods = runPeriods.pending.value && page.value.faults.length > 0
+  return numbered.length > 0 || awaitsPeriods ? { ...page.value, numberedPeriods: numbered } : page.value
 })
 const isLoading = computed(
   () =>
     summaryStore.pending ||
     savedEvents.pending.value ||
     fetchedPictures.pending.value ||
-    runSteps.pending.value ||
+    runPeriods.pending.value ||
     (wantsSequence.value && sequence.pending.value),
 )
 /** The chart's height depends only on the page's, so that nothing moves when the pictures arrive. */
@@ -217,17 +217,17 @@ function goToMove(atUs: number): Promise<void> {
         {{ t('system.notTested', { faults: untested.text }) }}
       </p>
       <ResultChart
-        v-if="steppedPage"
-        :run="steppedPage"
+        v-if="numberedPage"
+        :run="numberedPage"
         :options="chartOptions"
         :at-us="playheadUs"
         @seek="goTo"
       />
       <p v-if="live" class="small soft" data-testid="live-figures">{{ localize(live) }}</p>
-      <ReadFailure :error="fetchedPictures.error.value ?? runSteps.error.value" />
-      <StepTable
-        v-if="runSteps.data.value && showsSteps"
-        :steps="runSteps.data.value"
+      <ReadFailure :error="fetchedPictures.error.value ?? runPeriods.error.value" />
+      <PeriodTable
+        v-if="runPeriods.data.value && showsPeriods"
+        :periods="runPeriods.data.value"
         :protocol="workbench.protocol"
         @seek="goToMove"
       />

@@ -158,7 +158,7 @@ const revealing = [
   'runs.report',
   'runs.branch',
   'runs.pictures',
-  'runs.steps',
+  'runs.periods',
   'reports.draft',
   'histories.open',
 ]

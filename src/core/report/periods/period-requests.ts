@@ -1,6 +1,6 @@
 /**
- * The Requests column of a run's table of steps, where a step is the period from one fault, heal or intervention to the
- * next. It counts how the requests ended in each step. A single request is one that the user or a script has sent, and not
+ * The Requests column of a run's table of periods, where a period lasts from one fault, heal or intervention to the
+ * next. It counts how the requests ended in each period. A single request is one that the user or a script has sent, and not
  * the workload. Each of those also gets a line of its own.
  */
 import { countWhile } from '../../base/count-while.ts'
@@ -22,9 +22,9 @@ import { fateText, lossText } from './write-fate-text.ts'
  */
 type Ending = RequestState | 'rejected' | 'refused'
 
-/** The requests that ended in a step. */
-export type StepRequests = Record<Ending, number> & {
-  /** The client of each request that is overdue at the step's end. */
+/** The requests that ended in a period. */
+export type PeriodRequests = Record<Ending, number> & {
+  /** The client of each request that is overdue at the period's end. */
   readonly waiting: ClientId[]
 }
 
@@ -44,15 +44,15 @@ export type RequestedRun = PicturedRun & {
   readonly moveRows: readonly MoveRow[]
 }
 
-/** The end of a request that is still open when the run ends. It is later than every step. */
+/** The end of a request that is still open when the run ends. It is later than every period. */
 const neverUs = Infinity
 
 /** For each of the consecutive spans. The last one begins at the run's end, so it counts nothing. */
-export function countRequests(run: RequestedRun, spans: readonly Span[]): StepRequests[] {
+export function countRequests(run: RequestedRun, spans: readonly Span[]): PeriodRequests[] {
   const endUs = spans.at(-1)!.fromUs
   const deadlineUs = 1000 * run.measures.deadlineMs
   const endOf = requestEnds(run)
-  const counts = spans.map((): StepRequests => ({
+  const counts = spans.map((): PeriodRequests => ({
     onTime: 0,
     slow: 0,
     unanswered: 0,
@@ -60,14 +60,15 @@ export function countRequests(run: RequestedRun, spans: readonly Span[]): StepRe
     refused: 0,
     waiting: [],
   }))
-  const stepAt = (us: number): number => countWhile(spans, ({ fromUs }) => fromUs <= us) - 1
+  const periodAt = (us: number): number => countWhile(spans, ({ fromUs }) => fromUs <= us) - 1
   for (const request of run.history) {
     if (request.callUs >= endUs) break
-    const endStep = stepAt(endOf(request))
-    if (endOf(request) < endUs) counts[endStep]![stateOf(request, deadlineUs)]++
-    // A request whose deadline passes in step 2, and that ends in step 4, is waiting at the ends of steps 2 and 3.
-    const deadlineStep = stepAt(request.callUs + deadlineUs)
-    for (let step = deadlineStep; step < endStep; step++) counts[step]!.waiting.push(request.client)
+    const endPeriod = periodAt(endOf(request))
+    if (endOf(request) < endUs) counts[endPeriod]![stateOf(request, deadlineUs)]++
+    // A request whose deadline passes in period 2, and that ends in period 4, is waiting at the ends of periods 2 and 3.
+    const deadlinePeriod = periodAt(request.callUs + deadlineUs)
+    for (let period = deadlinePeriod; period < endPeriod; period++)
+      counts[period]!.waiting.push(request.client)
   }
   for (const { waiting } of counts) waiting.sort(byName)
   return counts

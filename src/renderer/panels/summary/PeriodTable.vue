@@ -1,20 +1,20 @@
 <script setup lang="ts">
 /**
- * The table of a run's steps, which are the periods between its faults. A row without a `step` is a single request within
- * the step above it. A click on a row moves the playhead there.
+ * The table of a run's periods, which lie between its faults. A row without a `period` is a single request within
+ * the period above it. A click on a row moves the playhead there.
  */
 import { computed } from 'vue'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
-import type { RunStep } from '../../../core/report/steps/run-steps.ts'
-import { stepTable } from '../../../core/report/steps/step-table.ts'
+import type { RunPeriod } from '../../../core/report/periods/run-periods.ts'
+import { periodTable } from '../../../core/report/periods/period-table.ts'
 import { currentLanguage, t } from '../../kit/text/text.ts'
 import '../on-disk/messages.ts'
 
-const { steps, protocol } = defineProps<{ steps: readonly RunStep[]; protocol: ProtocolInfo | null }>()
+const { periods, protocol } = defineProps<{ periods: readonly RunPeriod[]; protocol: ProtocolInfo | null }>()
 const emit = defineEmits<{ seek: [atUs: number] }>()
 /** The cells of the third column, which names the move, are buttons, so that the keyboard reaches each row. */
 const buttonColumn = 2
-const table = computed(() => stepTable(steps, protocol, currentLanguage.value))
+const table = computed(() => periodTable(periods, protocol, currentLanguage.value))
 </script>
 
 <template>
@@ -26,8 +26,8 @@ const table = computed(() => stepTable(steps, protocol, currentLanguage.value))
         </tr>
       </thead>
       <tbody>
-        <template v-for="({ atUs, step, cells, reason }, i) in table.rows" :key="i">
-          <tr :class="{ step }" @click="emit('seek', atUs)">
+        <template v-for="({ atUs, period, cells, reason }, i) in table.rows" :key="i">
+          <tr :class="{ step: period }" @click="emit('seek', atUs)">
             <td v-for="(cell, j) in cells" :key="j">
               <button v-if="j === buttonColumn" type="button" :title="t('page.goTo')">{{ cell }}</button>
               <template v-else>{{ cell }}</template>

@@ -1,6 +1,6 @@
 /**
- * Formats a run's steps as a table of text, for the Summary screen, reports and the terminal. A step is the period from
- * one move (a fault, a heal or an intervention) to the next; `run-steps.ts` computes them. Below a step's row come its
+ * Formats a run's periods as a table of text, for the Summary screen, reports and the terminal. A period lasts from
+ * one move (a fault, a heal or an intervention) to the next; `run-periods.ts` computes them. Below a period's row come its
  * single requests, those that the user or a script has sent.
  */
 import { operationText } from '../../model/display/operation-text.ts'
@@ -15,11 +15,11 @@ import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { formatKey, formatText } from '../../text/format.ts'
 import type { Language } from '../../text/language.ts'
 import { clientList } from '../../narrative/own-client-name.ts'
-import type { RunStep } from './run-steps.ts'
-import { damageOf } from './step-data.ts'
-import type { SingleRequest } from './step-requests.ts'
+import type { RunPeriod } from './run-periods.ts'
+import { damageOf } from './period-data.ts'
+import type { SingleRequest } from './period-requests.ts'
 
-export interface StepTable {
+export interface PeriodTable {
   readonly header: readonly string[]
   /** The columns' parts of the width, in per cent. */
   readonly shares: readonly number[]
@@ -30,10 +30,10 @@ export interface StepTable {
 interface TableRow {
   /** The time to which a click on the row moves the playhead. */
   readonly atUs: number
-  /** Null for a single request, which is a line inside the step above it. */
-  readonly step: RunStep | null
+  /** Null for a single request, which is a line inside the period above it. */
+  readonly period: RunPeriod | null
   readonly cells: readonly string[]
-  /** Why clients lost time in the step. It stands below the cells, from the column of the moves on. */
+  /** Why clients lost time in the period. It stands below the cells, from the column of the moves on. */
   readonly reason?: string
 }
 
@@ -41,50 +41,50 @@ const columns = ['step', 'from', 'move', 'cluster', 'requests', 'data']
 /** Without damage, the last column holds only ticks. */
 const columnShares = { withDamage: [6, 8, 26, 21, 19, 20], withoutDamage: [6, 8, 27, 31, 22, 6] }
 
-export function stepTable(
-  steps: readonly RunStep[],
+export function periodTable(
+  periods: readonly RunPeriod[],
   info: ProtocolInfo | null,
   language: Language,
-): StepTable {
-  const hasDamage = steps.some(({ data }) => damageOf(data) > 0)
+): PeriodTable {
+  const hasDamage = periods.some(({ data }) => damageOf(data) > 0)
   return {
     header: columns.map((name) => formatKey(`steps.column.${name}`, language)),
     shares: hasDamage ? columnShares.withDamage : columnShares.withoutDamage,
-    rows: steps.flatMap((step) => [stepRow(step, info, language), ...singleRows(step, language)]),
-    legend: legendOf(steps, language),
+    rows: periods.flatMap((period) => [periodRow(period, info, language), ...singleRows(period, language)]),
+    legend: legendOf(periods, language),
   }
 }
 
-function stepRow(step: RunStep, info: ProtocolInfo | null, language: Language): TableRow {
-  const moves = step.names.map(({ text, fault }) => {
+function periodRow(period: RunPeriod, info: ProtocolInfo | null, language: Language): TableRow {
+  const moves = period.names.map(({ text, fault }) => {
     const settings = fault ? unnamedSettings(fault, language) : []
     return [cell([text], language), ...settings].join(' · ')
   })
   const cells = [
-    step.number,
-    cell([timeOf(step.fromUs)], language),
+    period.number,
+    cell([timeOf(period.fromUs)], language),
     moves.join(formatKey('result.separator', language)),
-    cell(step.cluster, language),
-    cell(requestTexts(step), language, 'metric.comma'),
-    step.data.isSafe ? '✓' : cell(dataTexts(step, info), language),
+    cell(period.cluster, language),
+    cell(requestTexts(period), language, 'metric.comma'),
+    period.data.isSafe ? '✓' : cell(dataTexts(period, info), language),
   ]
-  const reason = step.reason
+  const reason = period.reason
     .map((text) => formatText(text, language, { fullStop: true, shortTimes: true }))
     .join(formatKey('text.sentenceSeparator', language))
-  return { atUs: step.movedUs, step, cells, ...(reason !== '' && { reason }) }
+  return { atUs: period.movedUs, period, cells, ...(reason !== '' && { reason }) }
 }
 
-function singleRows({ singles, unlistedCount }: RunStep, language: Language): TableRow[] {
+function singleRows({ singles, unlistedCount }: RunPeriod, language: Language): TableRow[] {
   const rows = singles.map((single): TableRow => {
     const time = cell([timeOf(single.atUs)], language)
     const name = cell([requestName(single)], language)
     const outcome = cell([outcomeOf(single)], language)
-    return { atUs: single.atUs, step: null, cells: ['', time, name, '', outcome, ''] }
+    return { atUs: single.atUs, period: null, cells: ['', time, name, '', outcome, ''] }
   })
   const last = singles.at(-1)
   if (last === undefined || unlistedCount === 0) return rows
   const more = cell([textFor('steps.single.more', { count: unlistedCount })], language)
-  return [...rows, { atUs: last.atUs, step: null, cells: ['', '', more, '', '', ''] }]
+  return [...rows, { atUs: last.atUs, period: null, cells: ['', '', more, '', '', ''] }]
 }
 
 /** Joins the texts, and gives them a capital initial. An empty cell has a dash. */
@@ -95,13 +95,13 @@ function cell(texts: readonly CatalogueText[], language: Language, separator = '
 }
 
 /** The sentences below the table. Each is given only if the table has the case that it explains. */
-function legendOf(steps: readonly RunStep[], language: Language): string {
+function legendOf(periods: readonly RunPeriod[], language: Language): string {
   const legends = {
-    rows: steps.length > 1,
-    safe: steps.some(({ data }) => data.isSafe),
-    open: steps.some(({ data }) => !data.isSafe && damageOf(data) === 0),
-    undated: steps.some(({ data }) => data.isUndated),
-    after: steps.at(-1)?.kind === 'after',
+    rows: periods.length > 1,
+    safe: periods.some(({ data }) => data.isSafe),
+    open: periods.some(({ data }) => !data.isSafe && damageOf(data) === 0),
+    undated: periods.some(({ data }) => data.isUndated),
+    after: periods.at(-1)?.kind === 'after',
   }
   return Object.entries(legends)
     .flatMap(([name, applies]) => (applies ? formatKey(`steps.legend.${name}`, language) : []))
@@ -119,7 +119,7 @@ function counts(area: string, numbers: Readonly<Record<string, number>>): Catalo
   )
 }
 
-function requestTexts({ requests }: RunStep): CatalogueText[] {
+function requestTexts({ requests }: RunPeriod): CatalogueText[] {
   const { onTime, slow, rejected, refused, unanswered, waiting } = requests
   const texts = counts('requests', { onTime, slow, refused: rejected + refused, unanswered })
   if (waiting.length > 0)
@@ -127,7 +127,7 @@ function requestTexts({ requests }: RunStep): CatalogueText[] {
   return texts
 }
 
-function dataTexts({ kind, data }: RunStep, info: ProtocolInfo | null): CatalogueText[] {
+function dataTexts({ kind, data }: RunPeriod, info: ProtocolInfo | null): CatalogueText[] {
   const { wrong, isSample, areStale, lost, lostKeys, discarded, violated } = data
   const wrongName = areStale ? 'stale' : 'wrong'
   const lostName = kind === 'after' ? 'foundLost' : 'lost'

@@ -1,8 +1,8 @@
-/** The chart's row of numbered markers. Each marks the start of a step, a period between faults that the table of steps lists. */
+/** The chart's row of numbered markers. Each marks the start of a period, a period between faults that the table of periods lists. */
 import { sum } from 'd3-array'
 import { smallBold, textWidth } from '../../text/text-width.ts'
 import type { ChartFrame } from './chart-frame.ts'
-import type { ChartRow, ChartStep } from './chart-rows.ts'
+import type { ChartRow, ChartPeriod } from './chart-rows.ts'
 import { element, label, outline, path, steps as pathCommands, type Content } from './markup.ts'
 
 interface Marker {
@@ -21,12 +21,12 @@ const padding = 4
 const gap = 2
 
 /** The table's start and its row after the end have no number. */
-export function numberedSteps(all: readonly ChartStep[] | undefined): ChartStep[] {
+export function numberedPeriods(all: readonly ChartPeriod[] | undefined): ChartPeriod[] {
   return (all ?? []).filter(({ number }) => number !== '')
 }
 
-export function stepRow(all: readonly ChartStep[] | undefined, frame: ChartFrame): ChartRow {
-  const markers = numberedSteps(all)
+export function periodRow(all: readonly ChartPeriod[] | undefined, frame: ChartFrame): ChartRow {
+  const markers = numberedPeriods(all)
     .filter(({ fromUs }) => frame.shows({ fromUs, untilUs: fromUs }))
     .map(({ number, fromUs }): Marker => {
       const width = Math.max(markerHeight, textWidth(number, smallBold) + 2 * padding)

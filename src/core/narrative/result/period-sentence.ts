@@ -9,9 +9,9 @@ import { blockedSources, stopsAllMessages, type WaitChain } from '../../model/re
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { unreachable } from '../../base/unreachable.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import { instantUs, type MoveGroup, type RunWithMoves } from '../step-moves.ts'
+import { instantUs, type MoveGroup, type RunWithMoves } from '../period-moves.ts'
 import { chainText } from '../wait-text.ts'
-import type { HarmedStep } from './harmed-steps.ts'
+import type { HarmedPeriod } from './harmed-periods.ts'
 import {
   absence,
   failoverText,
@@ -25,7 +25,7 @@ import {
 } from './lack-text.ts'
 import { seconds } from './service-answer.ts'
 
-export interface StepSentence {
+export interface PeriodSentence {
   /** At most 14 words. Null if the reason is unknown. */
   readonly lead: CatalogueText | null
   /** The leader's other events, and the event that ended the harm. */
@@ -43,7 +43,7 @@ const namedMovesMax = 3
 /** A wait with more kinds of obstacle takes three lines, and is evidence of none of them. */
 const obstacleKindsMax = 2
 
-export function stepSentence(step: HarmedStep, run: RunWithMoves): StepSentence {
+export function periodSentence(step: HarmedPeriod, run: RunWithMoves): PeriodSentence {
   const example = step.examples.find(({ reason }) => reason === step.reason)
   const context = {
     info: protocolInfoOf(run.experiment),
@@ -81,7 +81,7 @@ export function stepSentence(step: HarmedStep, run: RunWithMoves): StepSentence 
 }
 
 function leadOf(
-  { reason, moves }: HarmedStep,
+  { reason, moves }: HarmedPeriod,
   example: WaitExample | undefined,
   failover: CatalogueText | null,
   run: RunWithMoves,
@@ -183,7 +183,7 @@ function hasOpenBreaker({ experiment }: RunWithMoves, chain: WaitChain | null): 
 
 /** A Byzantine node may send what one node waits for and mislead another, so neither a state nor a wait shows it. */
 function beyondTolerance(
-  { reason }: HarmedStep,
+  { reason }: HarmedPeriod,
   example: WaitExample | undefined,
   run: RunWithMoves,
   { info, atUs }: LackContext,
@@ -201,7 +201,7 @@ function beyondTolerance(
 
 /** The change of leader in which the step lost most time. */
 function failoverIn(
-  { examples }: HarmedStep,
+  { examples }: HarmedPeriod,
   { measures }: RunWithMoves,
   context: LackContext,
 ): CatalogueText | null {
@@ -251,7 +251,7 @@ function liesAt(atUs: number, { faults }: Measures): Measures['faults'] {
 
 /** Names the later step whose heal or restart ended the lack. */
 function endingOf(
-  { number, all }: HarmedStep,
+  { number, all }: HarmedPeriod,
   lack: ClusterLack | undefined,
   { lostTime }: Measures,
 ): CatalogueText[] {

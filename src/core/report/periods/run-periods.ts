@@ -1,5 +1,5 @@
 /**
- * Divides a run into steps, for the table in its summary. A step begins at a move (a fault, a heal or an intervention) and
+ * Divides a run into periods, for the table in its summary. A period begins at a move (a fault, a heal or an intervention) and
  * lasts until the next. Its row counts the requests and the damage (wrong or lost data) in that time, without claiming
  * that the move caused them. For example:
  *
@@ -8,21 +8,21 @@
  *   2       restart of n1
  *   after   only if the reads after the workload's end have found damage
  *
- * A single request is one that the user or a script has sent, and not the workload. It is listed by itself in its step.
+ * A single request is one that the user or a script has sent, and not the workload. It is listed by itself in its period.
  */
 import type { Span } from '../../measure/availability/spans.ts'
 import type { FaultAction } from '../../model/fault.ts'
 import { dataAnswer } from '../../narrative/result/data-answer.ts'
-import { harmedSteps } from '../../narrative/result/harmed-steps.ts'
-import { stepSentence } from '../../narrative/result/step-sentence.ts'
-import { moveGroups, type StepMove } from '../../narrative/step-moves.ts'
+import { harmedPeriods } from '../../narrative/result/harmed-periods.ts'
+import { periodSentence } from '../../narrative/result/period-sentence.ts'
+import { moveGroups, type PeriodMove } from '../../narrative/period-moves.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import { clusterFacts } from './step-cluster.ts'
-import { countDamage, damageOf, type CheckedRequests, type StepData } from './step-data.ts'
-import { countRequests, singleRequests, type SingleRequest, type StepRequests } from './step-requests.ts'
+import { clusterFacts } from './period-cluster.ts'
+import { countDamage, damageOf, type CheckedRequests, type PeriodData } from './period-data.ts'
+import { countRequests, singleRequests, type SingleRequest, type PeriodRequests } from './period-requests.ts'
 
-export interface RunStep extends Span {
-  /** `folded`: several steps in one row. `after`: the damage that only the final reads show. */
+export interface RunPeriod extends Span {
+  /** `folded`: several periods in one row. `after`: the damage that only the final reads show. */
   readonly kind: 'start' | 'move' | 'folded' | 'after'
   /** `3`, or `4–9` if folded. Empty for the start, and after the end. */
   readonly number: string
@@ -30,33 +30,33 @@ export interface RunStep extends Span {
   readonly names: readonly { readonly text: CatalogueText; readonly fault?: FaultAction | undefined }[]
   /** The time of its last move. */
   readonly movedUs: number
-  /** What changed in the cluster during the step, such as its leader. */
+  /** What changed in the cluster during the period, such as its leader. */
   readonly cluster: readonly CatalogueText[]
   /** The sentences that say why clients lost time in it. Empty if they lost none, or if its reason is unknown. */
   readonly reason: readonly CatalogueText[]
-  readonly requests: StepRequests
+  readonly requests: PeriodRequests
   /** The first single requests, and the number of the others. */
   readonly singles: readonly SingleRequest[]
   readonly unlistedCount: number
-  readonly data: StepData
+  readonly data: PeriodData
 }
 
 /** `events` are the run's `summaryEvents`. */
-export type SteppedRun = CheckedRequests & { readonly durationUs: number }
+export type DividedRun = CheckedRequests & { readonly durationUs: number }
 
-/** The moves of one row. `numbers` are those of its steps: 0 for the start, several if folded, and none after the end. */
+/** The moves of one row. `numbers` are those of its periods: 0 for the start, several if folded, and none after the end. */
 interface Group {
-  readonly kind: RunStep['kind']
+  readonly kind: RunPeriod['kind']
   readonly fromUs: number
   readonly numbers: number[]
-  readonly moves: StepMove[]
+  readonly moves: PeriodMove[]
 }
 
-type CountedRow = Group & Pick<RunStep, 'untilUs' | 'requests' | 'data'>
+type CountedRow = Group & Pick<RunPeriod, 'untilUs' | 'requests' | 'data'>
 
-/** In a run with more steps, only the worst keep a row of their own. Those between them are folded into shared rows. */
-const stepsMax = 15
-/** The number of worst steps that then keep their row, beside the start and the first step with damage. */
+/** In a run with more periods, only the worst keep a row of their own. Those between them are folded into shared rows. */
+const periodsMax = 15
+/** The number of worst periods that then keep their row, beside the start and the first period with damage. */
 const worstKeptCount = 5
 /** A row names all its moves if it has at most `namedMax`, and otherwise only the first `namedOfMany`. */
 const namedMax = 10
@@ -67,7 +67,7 @@ const startNumber = 0
 /** Less than the harm of one request, so that it only breaks a tie. */
 const clusterChangeHarm = 0.5
 
-export function stepsOf(run: SteppedRun): RunStep[] {
+export function periodsOf(run: DividedRun): RunPeriod[] {
   const plannedUs = Math.round(run.experiment.durationSeconds * 1_000_000)
   const endUs = Math.min(run.durationUs, plannedUs)
   const rows = countedRows(run, endUs)
@@ -75,12 +75,12 @@ export function stepsOf(run: SteppedRun): RunStep[] {
   const facts = clusterFacts(run, workloadRows)
   const allSingles = singleRequests(run, endUs)
   const reasons = reasonsOf(run, endUs)
-  const steps = rows.map((row, i): RunStep => {
+  const periods = rows.map((row, i): RunPeriod => {
     const { kind, numbers, moves, ...counts } = row
-    // A request at the very end of the workload belongs to the last step, and not to the row after the end.
-    const isLastStep = row === workloadRows.at(-1)
+    // A request at the very end of the workload belongs to the last period, and not to the row after the end.
+    const isLastPeriod = row === workloadRows.at(-1)
     const isSentInRow = ({ atUs }: SingleRequest): boolean =>
-      row.fromUs <= atUs && (atUs < row.untilUs || isLastStep)
+      row.fromUs <= atUs && (atUs < row.untilUs || isLastPeriod)
     const singlesOfRow = kind === 'after' ? [] : allSingles.filter(isSentInRow)
     const singles = kind === 'folded' ? [] : singlesOfRow.slice(0, singlesMax)
     return {
@@ -95,45 +95,45 @@ export function stepsOf(run: SteppedRun): RunStep[] {
       unlistedCount: singlesOfRow.length - singles.length,
     }
   })
-  return steps.filter(({ kind, data }) => kind !== 'after' || damageOf(data) > 0)
+  return periods.filter(({ kind, data }) => kind !== 'after' || damageOf(data) > 0)
 }
 
 /**
- * Sorts steps by their harm: their damage plus their missed and waiting requests. On a tie, a step in which the cluster
+ * Sorts periods by their harm: their damage plus their missed and waiting requests. On a tie, a period in which the cluster
  * changed comes first, and then the later one.
  */
-export function worstFirst<S extends Pick<RunStep, 'requests' | 'data'> & Partial<RunStep>>(
-  steps: readonly S[],
+export function worstFirst<S extends Pick<RunPeriod, 'requests' | 'data'> & Partial<RunPeriod>>(
+  periods: readonly S[],
 ): S[] {
   const harmOf = ({ requests, data, cluster = [] }: S): number => {
     const missedCount = requests.slow + requests.unanswered + requests.refused
     const tieBreaker = cluster.length > 0 ? clusterChangeHarm : 0
     return damageOf(data) + missedCount + requests.waiting.length + tieBreaker
   }
-  return steps.toReversed().sort((a, b) => harmOf(b) - harmOf(a))
+  return periods.toReversed().sort((a, b) => harmOf(b) - harmOf(a))
 }
 
-/** By the step's number. A step that only continues the harm of the one before refers to the first with that sentence. */
-function reasonsOf(run: SteppedRun, endUs: number): Map<number, CatalogueText[]> {
+/** By the period's number. A period that only continues the harm of the one before refers to the first with that sentence. */
+function reasonsOf(run: DividedRun, endUs: number): Map<number, CatalogueText[]> {
   const reasons = new Map<number, CatalogueText[]>()
   let first = { number: 0, lead: '' }
-  for (const step of run.measures.lostTime === undefined ? [] : harmedSteps(run, endUs)) {
-    const { lead, sequel, evidence, origin } = stepSentence(step, run)
+  for (const period of run.measures.lostTime === undefined ? [] : harmedPeriods(run, endUs)) {
+    const { lead, sequel, evidence, origin } = periodSentence(period, run)
     const isSame = lead !== null && origin <= first.number && first.lead === JSON.stringify(lead)
-    if (!isSame) first = { number: step.number, lead: JSON.stringify(lead) }
+    if (!isSame) first = { number: period.number, lead: JSON.stringify(lead) }
     const texts = isSame
       ? [textFor('steps.reason.same', { number: first.number })]
       : [lead ?? [], sequel, evidence].flat()
     reasons.set(
-      step.number,
+      period.number,
       texts.map((text) => textFor('why.sentence', { text })),
     )
   }
   return reasons
 }
 
-/** All rows with their counts. If there are too many steps, they are counted once to find the worst, and again when folded. */
-function countedRows(run: SteppedRun, endUs: number): CountedRow[] {
+/** All rows with their counts. If there are too many periods, they are counted once to find the worst, and again when folded. */
+function countedRows(run: DividedRun, endUs: number): CountedRow[] {
   const answer = dataAnswer({ ...run, narratedEvents: run.events })
   const counted = (groups: readonly Group[]): CountedRow[] => {
     const all: Group[] = [...groups, { kind: 'after', fromUs: endUs, numbers: [], moves: [] }]
@@ -148,11 +148,11 @@ function countedRows(run: SteppedRun, endUs: number): CountedRow[] {
     numbers: [number],
   }))
   const rows = counted(groups)
-  const stepCount = groups.filter(({ kind }) => kind === 'move').length
-  return stepCount > stepsMax ? counted(folded(groups, keptNumbers(rows))) : rows
+  const periodCount = groups.filter(({ kind }) => kind === 'move').length
+  return periodCount > periodsMax ? counted(folded(groups, keptNumbers(rows))) : rows
 }
 
-/** The steps that are never folded: the start, the worst ones, and the first with damage. */
+/** The periods that are never folded: the start, the worst ones, and the first with damage. */
 function keptNumbers(rows: readonly CountedRow[]): Set<number> {
   const worst = worstFirst(rows.filter(({ kind }) => kind === 'move')).slice(0, worstKeptCount)
   const firstDamaged = rows.find(({ data }) => damageOf(data) > 0)
@@ -160,14 +160,14 @@ function keptNumbers(rows: readonly CountedRow[]): Set<number> {
 }
 
 /**
- * Joins each series of steps between two kept ones into one row. If the steps 0 and 3 of 0–5 are kept, the rows are 0, 1–2,
+ * Joins each series of periods between two kept ones into one row. If the periods 0 and 3 of 0–5 are kept, the rows are 0, 1–2,
  * 3 and 4–5.
  */
 function folded(groups: readonly Group[], kept: ReadonlySet<number>): Group[] {
   const rows: Group[] = []
   for (const [number, { kind, fromUs, moves }] of groups.entries()) {
-    const followsKeptStep = kept.has(number - 1)
-    const beginsRow = kept.has(number) || followsKeptStep
+    const followsKeptPeriod = kept.has(number - 1)
+    const beginsRow = kept.has(number) || followsKeptPeriod
     if (beginsRow) rows.push({ kind, fromUs, numbers: [], moves: [] })
     rows.at(-1)!.numbers.push(number)
     rows.at(-1)!.moves.push(...moves)
@@ -175,13 +175,13 @@ function folded(groups: readonly Group[], kept: ReadonlySet<number>): Group[] {
   return rows.map((row) => (row.numbers.length > 1 ? { ...row, kind: 'folded' } : row))
 }
 
-function numberOf(kind: RunStep['kind'], numbers: readonly number[]): string {
+function numberOf(kind: RunPeriod['kind'], numbers: readonly number[]): string {
   if (kind === 'start' || kind === 'after') return ''
   return kind === 'folded' ? `${numbers[0]}–${numbers.at(-1)}` : `${numbers[0]}`
 }
 
-function namesOf(kind: RunStep['kind'], moves: readonly StepMove[]): RunStep['names'] {
-  const worded = (name: string, count: number): RunStep['names'] => [
+function namesOf(kind: RunPeriod['kind'], moves: readonly PeriodMove[]): RunPeriod['names'] {
+  const worded = (name: string, count: number): RunPeriod['names'] => [
     { text: textFor(`steps.name.${name}`, { count }) },
   ]
   if (kind === 'folded' || kind === 'after') return worded(kind, moves.length)

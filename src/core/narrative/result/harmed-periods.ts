@@ -11,9 +11,9 @@ import {
 import { countBefore, lengthUs, overlapUs, type Span } from '../../measure/availability/spans.ts'
 import type { WaitExample } from '../../model/results/lost-time.ts'
 import type { Reason } from '../../model/wait.ts'
-import { instantUs, moveGroups, type MoveGroup, type RunWithMoves } from '../step-moves.ts'
+import { instantUs, moveGroups, type MoveGroup, type RunWithMoves } from '../period-moves.ts'
 
-export interface HarmedStep extends Span, MoveGroup {
+export interface HarmedPeriod extends Span, MoveGroup {
   /** 0 for the time before the first move. */
   readonly number: number
   readonly clientUs: number
@@ -31,7 +31,7 @@ const workShareMin = 3 / 4
 const tailUsMax = 300_000
 
 /** In order. Empty if every request after start-up was on time. */
-export function harmedSteps(run: RunWithMoves, runEndUs: number): HarmedStep[] {
+export function harmedPeriods(run: RunWithMoves, runEndUs: number): HarmedPeriod[] {
   const { measures, experiment } = run
   if (measures.worst === null) return []
   const endUs = Math.min(runEndUs, Math.round(1_000_000 * experiment.durationSeconds))
@@ -73,7 +73,7 @@ export function harmedSteps(run: RunWithMoves, runEndUs: number): HarmedStep[] {
       isHarmed: hasOutage || Math.round(totalClientUs(timeByReason(own, span))) >= deadlineUs,
     }
   })
-  const worst = worstStep(
+  const worst = worstPeriod(
     steps.map(({ step }) => step),
     measures.worst,
   )
@@ -81,8 +81,8 @@ export function harmedSteps(run: RunWithMoves, runEndUs: number): HarmedStep[] {
 }
 
 /** Of the steps that share time with the worst period, that which lost most. */
-export function worstStep(steps: readonly HarmedStep[], period: Span): HarmedStep | undefined {
-  const sharedUs = (step: HarmedStep): number => overlapUs(step, period)
+export function worstPeriod(steps: readonly HarmedPeriod[], period: Span): HarmedPeriod | undefined {
+  const sharedUs = (step: HarmedPeriod): number => overlapUs(step, period)
   // A move and the period that it begins may differ by an instant.
   const shareUsMin = lengthUs(period) < instantUs ? 1 : Math.min(instantUs, Math.max(...steps.map(sharedUs)))
   return greatest(

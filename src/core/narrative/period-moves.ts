@@ -1,5 +1,5 @@
 /**
- * Lists and names the moves that begin the steps in a run's table of steps: faults, their ends, and interventions. A name
+ * Lists and names the moves that begin the periods in a run's table of periods: faults, their ends, and interventions. A name
  * may carry remarks in which the run qualifies the move, such as that it had no effect, or how long a restart took.
  *
  * A move's `row` is the driver's record of it, with its outcome.
@@ -26,7 +26,7 @@ import type { Measures } from '../measure/measures.ts'
 import type { TraceEvent } from '../trace/event.ts'
 import type { InterventionReport } from '../measure/intervention-log.ts'
 
-export interface StepMove {
+export interface PeriodMove {
   readonly atUs: number
   /** A function, because a run may have very many moves of which only a few are shown. */
   readonly name: () => CatalogueText
@@ -45,19 +45,19 @@ export interface RunWithMoves {
   readonly events: readonly TraceEvent[]
 }
 
-/** The moves that begin one step. */
+/** The moves that begin one period. */
 export interface MoveGroup {
   readonly fromUs: number
-  readonly moves: StepMove[]
+  readonly moves: PeriodMove[]
 }
 
-/** Moves that are closer in time than this share a step, and a state that is shorter is not mentioned. */
+/** Moves that are closer in time than this share a period, and a state that is shorter is not mentioned. */
 export const instantUs = 50_000
 
-/** A step's number is its index. The first is the start, which need not have a move. */
+/** A period's number is its index. The first is the start, which need not have a move. */
 export function moveGroups(run: RunWithMoves, endUs: number): MoveGroup[] {
   const groups: MoveGroup[] = [{ fromUs: 0, moves: [] }]
-  for (const move of stepMoves(run, endUs)) {
+  for (const move of periodMoves(run, endUs)) {
     const last = groups.at(-1)!
     if (move.atUs - last.fromUs < instantUs) last.moves.push(move)
     else groups.push({ fromUs: move.atUs, moves: [move] })
@@ -66,20 +66,20 @@ export function moveGroups(run: RunWithMoves, endUs: number): MoveGroup[] {
 }
 
 /** In order. A request changes nothing in the cluster, so it is not among them. */
-function stepMoves(run: RunWithMoves, endUs: number): StepMove[] {
+function periodMoves(run: RunWithMoves, endUs: number): PeriodMove[] {
   const { experiment, measures, events, moveRows } = run
   const periods = faultPeriods({ experiment, faults: measures.faults, narratedEvents: events })
   const periodOf = new Map(periods.map((period) => [period.faults[0].fault, period]))
   const all = movesOf({ experiment, faults: measures.faults, events, moveRows })
-  const moves = all.flatMap((move): StepMove[] => {
-    if (move.kind === 'intervention') return interventionSteps(move, all, run)
+  const moves = all.flatMap((move): PeriodMove[] => {
+    if (move.kind === 'intervention') return interventionEntries(move, all, run)
     const period = periodOf.get(move.fault.fault)
-    return period === undefined ? [] : faultSteps(move, period, run)
+    return period === undefined ? [] : faultEntries(move, period, run)
   })
   return moves.filter(({ atUs }) => atUs <= endUs).sort((a, b) => a.atUs - b.atUs)
 }
 
-function interventionSteps(move: InterventionMove, all: readonly Move[], run: RunWithMoves): StepMove[] {
+function interventionEntries(move: InterventionMove, all: readonly Move[], run: RunWithMoves): PeriodMove[] {
   const isRequest = move.action.kind === 'ask'
   if (isRequest) return []
   const name = (): CatalogueText => remarked(actionName(move.action, run), outcomeRemarks(move, all, run))
@@ -93,18 +93,18 @@ function interventionSteps(move: InterventionMove, all: readonly Move[], run: Ru
  * - A crash is healed at 5 s, and its node is back at 5.2 s. The heal gives the entry, at 5 s.
  * - A supervisor restarts the node at 3 s. The start gives both entries, and the heal none.
  */
-function faultSteps(move: FaultMove, period: FaultPeriod, run: RunWithMoves): StepMove[] {
+function faultEntries(move: FaultMove, period: FaultPeriod, run: RunWithMoves): PeriodMove[] {
   const { fault } = move
   const healUs = fault.untilUs ?? Infinity
   const realEndUs = period.untilUs ?? Infinity
   const endsBeforeHeal = realEndUs < healUs
-  const endAt = (atUs: number): StepMove => ({
+  const endAt = (atUs: number): PeriodMove => ({
     atUs,
     isEnd: true,
     name: () => endName(period, { atUs, realEndUs }, run),
   })
   if (move.kind === 'heal') return endsBeforeHeal ? [] : [endAt(move.atUs)]
-  const start: StepMove = {
+  const start: PeriodMove = {
     atUs: move.atUs,
     name: () => startName(period),
     // A fault that another program has caused (`outside`) has no settings to show.

@@ -3,13 +3,13 @@ import { ruleSwitches } from '../../../src/core/narrative/rule-switches.ts'
 import { textbookCluster } from '../../../src/core/experiment/sandbox.ts'
 import { summaryEvents } from '../../../src/core/narrative/summary-events.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
-import { countDamage } from '../../../src/core/report/steps/step-data.ts'
-import { stepTable } from '../../../src/core/report/steps/step-table.ts'
+import { countDamage } from '../../../src/core/report/periods/period-data.ts'
+import { periodTable } from '../../../src/core/report/periods/period-table.ts'
 import { textFor } from '../../../src/core/text/catalogue-text.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 import type { Language } from '../../../src/core/text/language.ts'
 import { historyOf } from '../../../src/core/trace/history.ts'
-import { stepsOfRun } from '../../../src/host/recording/run-narrative.ts'
+import { periodsOfRun } from '../../../src/host/recording/run-narrative.ts'
 import { runLines } from '../../../src/host/run-store/run-lines.ts'
 import { sampleRun } from '../host/sample-run.ts'
 
@@ -48,8 +48,8 @@ async function played(protocol: string, faults: object[], change: object = {}) {
     summaryEvents: summaryEvents(info, record.events),
     history: historyOf(record.events),
   }
-  const steps = stepsOfRun(checked)
-  const rows = stepTable(steps, info, 'en').rows.map(({ cells }) =>
+  const steps = periodsOfRun(checked)
+  const rows = periodTable(steps, info, 'en').rows.map(({ cells }) =>
     cells.map((cell) => cell.replaceAll(/\s/g, ' ')),
   )
   const ended = steps.map(

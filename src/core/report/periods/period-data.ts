@@ -1,9 +1,9 @@
 /**
- * The Data column of a run's table of steps, where a step is the period from one fault, heal or intervention to the next.
- * It assigns each kind of damage (wrong answers, violated checks, lost and discarded writes) to the step in which it
+ * The Data column of a run's table of periods, where a period lasts from one fault, heal or intervention to the next.
+ * It assigns each kind of damage (wrong answers, violated checks, lost and discarded writes) to the period in which it
  * happened.
  *
- * After the steps comes one more row, "the last row". It stands for the reads after the workload's end, and also takes the
+ * After the periods comes one more row, "the last row". It stands for the reads after the workload's end, and also takes the
  * undated damage, whose time is unknown.
  */
 import { countWhile } from '../../base/count-while.ts'
@@ -14,16 +14,16 @@ import { isReadOnly } from '../../model/operation.ts'
 import type { Verdict } from '../../model/verdict.ts'
 import { isSafetyCheck } from '../../narrative/result/data-answer.ts'
 import type { DataAnswer } from '../../narrative/result/result.ts'
-import type { RequestedRun } from './step-requests.ts'
+import type { RequestedRun } from './period-requests.ts'
 
-export interface StepData {
+export interface PeriodData {
   /** The number of wrong answers. It is a lower bound if `isSample`. */
   wrong: number
   /** The run had so many wrong answers that the times of only some were kept. */
   readonly isSample: boolean
   /** The wrong answers are stale reads. */
   readonly areStale: boolean
-  /** The writes that were acknowledged in this step and later lost. The last row has those whose step is unknown. */
+  /** The writes that were acknowledged in this period and later lost. The last row has those whose period is unknown. */
   lost: number
   /** The number of keys whose data was lost. Only the last row has it. */
   lostKeys: number
@@ -34,7 +34,7 @@ export interface StepData {
   /** Early releases did not record a violation's time, so the last row has it. */
   isUndated?: true
   /**
-   * The step is known to have no damage. A check reports only its first violation, so this is never true after the first
+   * The period is known to have no damage. A check reports only its first violation, so this is never true after the first
    * damage.
    */
   isSafe: boolean
@@ -44,17 +44,17 @@ export type CheckedRequests = RequestedRun & { readonly verdicts: readonly Verdi
 
 /** The rows that are being filled. The last one is the time after the run's end. */
 interface Rows {
-  readonly last: StepData
-  at(timeUs: number): StepData
+  readonly last: PeriodData
+  at(timeUs: number): PeriodData
 }
 
-/** The earliest time at which undated damage may have happened. It may lie in any step from then on. */
+/** The earliest time at which undated damage may have happened. It may lie in any period from then on. */
 type UndatedFromUs = number
 const undatedAnywhere: UndatedFromUs = 0
 const nothingUndated: UndatedFromUs = Infinity
 
 /** For each of the consecutive spans. The last one begins at the run's end. */
-export function countDamage(run: CheckedRequests, answer: DataAnswer, spans: readonly Span[]): StepData[] {
+export function countDamage(run: CheckedRequests, answer: DataAnswer, spans: readonly Span[]): PeriodData[] {
   const all = spans.map(() => emptyRow(run.measures))
   const rows: Rows = {
     last: all.at(-1)!,
@@ -75,29 +75,29 @@ export function countDamage(run: CheckedRequests, answer: DataAnswer, spans: rea
   return all
 }
 
-/** A step is safe if it ends before any damage can have happened. */
+/** A period is safe if it ends before any damage can have happened. */
 function markSafeRows(
-  rows: readonly StepData[],
+  rows: readonly PeriodData[],
   spans: readonly Span[],
   { state }: DataAnswer,
   undatedFromUs: number,
 ): void {
   const firstDamaged = rows.find((row) => damageOf(row) > 0)
-  const showsInSomeStep = firstDamaged !== undefined && firstDamaged !== rows.at(-1)
+  const showsInSomePeriod = firstDamaged !== undefined && firstDamaged !== rows.at(-1)
   const runHasDamage = state === 'lost' || state === 'wrong'
-  // Damage that shows only after the end may stem from any step.
-  if (state === 'unknown' || (runHasDamage && !showsInSomeStep)) return
+  // Damage that shows only after the end may stem from any period.
+  if (state === 'unknown' || (runHasDamage && !showsInSomePeriod)) return
   for (const [i, row] of rows.entries()) {
     if (row === firstDamaged) break
     row.isSafe = spans[i]!.untilUs <= undatedFromUs
   }
 }
 
-export function damageOf({ wrong, lost, lostKeys, discarded, violated }: StepData): number {
+export function damageOf({ wrong, lost, lostKeys, discarded, violated }: PeriodData): number {
   return wrong + lost + lostKeys + discarded + violated.length
 }
 
-function emptyRow({ curves }: Measures): StepData {
+function emptyRow({ curves }: Measures): PeriodData {
   return {
     wrong: 0,
     isSample: (curves?.reads?.wrongUs.length ?? 0) >= exactTimesMax,
@@ -118,7 +118,7 @@ function countWrongAnswers({ measures }: CheckedRequests, rows: Rows): UndatedFr
   // A compare-and-set that has succeeded on a stale value is a wrong answer too.
   const totalCount = wrongReads + staleCas
   // Only the answers during the workload have a time, so the rest came after its end. If the times are only a sample, the
-  // rest also has answers of the steps, and the last row gets just those of the final reads.
+  // rest also has answers of the periods, and the last row gets just those of the final reads.
   rows.last.wrong = rows.last.isSample ? wrongFinalReads : totalCount - timesUs.length
   return nothingUndated
 }
@@ -144,7 +144,7 @@ function countLostWrites(run: CheckedRequests, rows: Rows): UndatedFromUs {
   const { consistency, series } = run.measures
   if (!consistency.lostWrites) return nothingUndated
   const isSum = Boolean(consistency.lostAmount)
-  const rowsByWindow = isSum ? new Map<number, StepData>() : rowsOfAcknowledgements(run, rows)
+  const rowsByWindow = isSum ? new Map<number, PeriodData>() : rowsOfAcknowledgements(run, rows)
   let undatedFromUs = nothingUndated
   for (const [window, count] of (series.lostWrites ?? []).entries()) {
     const row = rowsByWindow.get(window) ?? rows.last
@@ -156,16 +156,16 @@ function countLostWrites(run: CheckedRequests, rows: Rows): UndatedFromUs {
   return undatedFromUs
 }
 
-/** By window, the row in which its writes were acknowledged; the last row if a step ends between two of them. */
-function rowsOfAcknowledgements({ history, measures }: CheckedRequests, rows: Rows): Map<number, StepData> {
-  const rowsByWindow = new Map<number, StepData>()
+/** By window, the row in which its writes were acknowledged; the last row if a period ends between two of them. */
+function rowsOfAcknowledgements({ history, measures }: CheckedRequests, rows: Rows): Map<number, PeriodData> {
+  const rowsByWindow = new Map<number, PeriodData>()
   for (const { outcome, operation, returnUs } of history) {
     if (outcome !== 'ok' || isReadOnly(operation)) continue
     const window = Math.floor(returnUs! / measures.series.windowUs)
     const row = rows.at(returnUs!)
     const earlier = rowsByWindow.get(window)
-    const spansSeveralSteps = earlier !== undefined && earlier !== row
-    rowsByWindow.set(window, spansSeveralSteps ? rows.last : row)
+    const spansSeveralPeriods = earlier !== undefined && earlier !== row
+    rowsByWindow.set(window, spansSeveralPeriods ? rows.last : row)
   }
   return rowsByWindow
 }
