@@ -17,13 +17,14 @@ import type { HistoryOperation } from '../core/trace/history.ts'
 import type { Lane } from '../core/trace/lane.ts'
 import type { ClusterAtTime } from '../core/trace/playback.ts'
 import type { Measures } from '../core/measure/measures.ts'
+import type { TimeLost } from '../core/narrative/time-lost.ts'
 import type { NodeFrame, SessionState, TablePage } from './session.ts'
 import type { MoveRow } from '../core/trace/move-row.ts'
 
 export const runNameLengthMax = 200
 
 /** A run's entry in the library list. */
-export interface RunSummary {
+export interface RunSummary extends TimeLost {
   readonly id: string
   /** That of its experiment. */
   readonly name: string

@@ -105,6 +105,8 @@ export function summary(change: Partial<RunSummary> = {}): RunSummary {
     availability: 1,
     answer: 'ok',
     outageUs: 0,
+    lostMs: 0,
+    hasRecovered: true,
     headline: { en: 'Nothing was broken.', 'zh-CN': '没有破坏任何东西。' },
     data: 'safe',
     dataText: { en: 'Yes', 'zh-CN': '安全' },

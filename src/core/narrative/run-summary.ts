@@ -87,7 +87,7 @@ export function summarizeRun(input: NarratedRun): RunNarrative {
       ...counterexampleLines,
       ...(measures === null || violations.length > 0
         ? []
-        : [...describeService(measures), ...describeSites(measures)]),
+        : [...describeService(measures, run.isRunning), ...describeSites(measures)]),
     ],
     phases: measures === null ? [] : phasesOf(measures, periods, run.history),
     moments: momentsOf({ ...run, ...analysis }),

@@ -2,6 +2,7 @@
 import type { Measures } from '../measure/measures.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { duration, percent } from '../protocol/_parts/key-figure.ts'
+import { timeLostOf, timeLostText } from './time-lost.ts'
 
 /** Describes the availability and median latency of each site with clients, if there are several. */
 export function describeSites(measures: Measures): readonly CatalogueText[] {
@@ -23,8 +24,8 @@ export function describeSites(measures: Measures): readonly CatalogueText[] {
   ]
 }
 
-/** Describes the fraction of operations that succeeded, and the availability. */
-export function describeService(measures: Measures): readonly CatalogueText[] {
+/** Describes the fraction of operations that succeeded, the time lost and the availability. */
+export function describeService(measures: Measures, isRunning = false): readonly CatalogueText[] {
   const { operations, rejections, availability } = measures
   const { ok } = operations
   const count = ok + operations.fail + operations.info
@@ -32,5 +33,6 @@ export function describeService(measures: Measures): readonly CatalogueText[] {
   const variant = count === 0 ? 'none' : ok === 0 ? 'nobody' : ok === count && count > 1 ? 'all' : partialKey
   const first = textFor(`story.answered.${variant}`, { count, ok, rejections })
   if (availability === null || ok === 0 || (availability === 1 && ok === count)) return [first]
-  return [first, textFor('story.availability', { share: percent(availability) })]
+  const lost = timeLostText(timeLostOf(measures, isRunning))!
+  return [first, textFor('story.availability', { lost, share: percent(availability) })]
 }

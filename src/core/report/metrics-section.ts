@@ -41,7 +41,9 @@ function shownFigures(topic: Topic, { measures }: ReportDocument): Figure[] {
     ...(divergentKeys === 'protocol' ? ['divergentKeys', 'convergence'] : []),
     ...failureCounts.filter((id) => finiteValue(id, measures) === 0),
   ]
-  return metricFigures(topic, measures).filter(({ id }) => !lacking.includes(id))
+  return metricFigures(topic, measures)
+    .filter(({ id }) => !lacking.includes(id))
+    .sort((a, b) => Number(b.id === 'lost') - Number(a.id === 'lost'))
 }
 
 /** One chart with the series of the run, and the totals of each topic. */

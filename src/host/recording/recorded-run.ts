@@ -16,6 +16,7 @@ import type { Trace } from '../../core/trace/trace.ts'
 import { formatText } from '../../core/text/format.ts'
 import { formatHeadline } from '../../core/narrative/result/result-text.ts'
 import { runAnswer } from '../../core/narrative/result/run-answer.ts'
+import { timeLostOf } from '../../core/narrative/time-lost.ts'
 import { resultOf } from '../../core/narrative/run-summary.ts'
 import { sandboxMoves } from '../../core/report/result/sandbox-moves.ts'
 import { wasSandbox } from '../../core/workload/workload.ts'
@@ -116,6 +117,7 @@ export function summaryOf(run: RunRecord, eventCount: number, majorEvents: Itera
     workloadUs: Math.min(run.durationUs, Math.round(1_000_000 * experiment.durationSeconds)),
     eventCount,
     operationCount: ok + fail + info,
+    ...timeLostOf(measures),
     availability,
     deadlineMs: measures.deadlineMs,
     consistency: measures.consistency,

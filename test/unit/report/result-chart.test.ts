@@ -285,6 +285,7 @@ describe('The two curves', () => {
       ...empty,
       outages,
       availability: 0.9,
+      lostMs: 1_000,
       requests: { ...empty.requests, onTime: 9 },
       curves: { served: [step(0, 1)], reads, upToDate: [step(0, 5)], ...curves },
     }
@@ -473,9 +474,26 @@ describe('The two curves', () => {
     }
 
     test('give the figure of the run, also across a gap', () => {
-      expect(textOf({ availability: 0.5 })).toMatch(/\|50\.0 % of the run\|.*\|no quorum\|/)
+      expect(textOf({ availability: 0.5, lostMs: 5_000 })).toMatch(
+        /\|5\.0 s lost\|50\.0 % of the run\|.*\|no quorum\|/,
+      )
       const served = [step(0, 0), step(1, null), step(6, 1), step(7, null)]
-      expect(textOf({ availability: 0.5, curves: { served, upToDate: null } })).toContain('50.0 % of the run')
+      expect(textOf({ availability: 0.5, lostMs: 5_000, curves: { served, upToDate: null } })).toContain(
+        '50.0 % of the run',
+      )
+    })
+
+    test('say in place of the time lost that none was, or that a finished run never recovered', () => {
+      expect(textOf({ availability: 1, lostMs: 0 })).toContain('|No time lost|100.0 % of the run|')
+      const down = { availability: 0.5, lostMs: 5_000, outages: [{ ...lost, isOpen: true }] }
+      expect(textOf(down)).toContain('|Never recovered|50.0 % of the run|')
+      const measures = {
+        ...measure([]),
+        ...down,
+        curves: { served: [step(0, 1), step(2, 0)], upToDate: null },
+      }
+      const { texts } = curvesOf({}, { nowUs: 7e6 }, { measures, verdicts: null })
+      expect(texts.join('|')).toMatch(/\|5\.0\ss lost\|/)
     })
 
     test('label the outage with its length', () => {
@@ -488,7 +506,12 @@ describe('The two curves', () => {
       [5e4, / from /],
     ])('say from when they count if a fault ends at %i µs', (untilUs, text) => {
       expect(
-        textOf({ availability: 0.5, startupMs: 60, faults: [{ kind: 'crash', fromUs: 1e4, untilUs }] }),
+        textOf({
+          availability: 0.5,
+          lostMs: 5_000,
+          startupMs: 60,
+          faults: [{ kind: 'crash', fromUs: 1e4, untilUs }],
+        }),
       ).toMatch(text)
     })
   })
@@ -569,6 +592,7 @@ describe('The two curves', () => {
     const measures = {
       ...empty,
       availability: 0.9,
+      lostMs: 1_000,
       startupMs: 1_000,
       requests: { ...empty.requests, onTime: 9, atStartup: { slow: 1, unanswered: 0 } },
       curves: { served: [step(1, 1)], upToDate: null },

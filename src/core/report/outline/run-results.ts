@@ -6,11 +6,13 @@ import { questions } from '../../narrative/result/result-text.ts'
 import { formatSummaryLine, serviceWhyOf } from '../../narrative/run-summary.ts'
 import { ruleWarnings } from '../../narrative/untested-rule.ts'
 import { wasSandbox } from '../../workload/workload.ts'
+import { timeLostOf, timeLostText } from '../../narrative/time-lost.ts'
+import { textFor } from '../../text/catalogue-text.ts'
 import { formatText } from '../../text/format.ts'
 import type { Language } from '../../text/language.ts'
 import { documentLabels } from '../document.ts'
 import { liveLine } from '../live-line.ts'
-import { quantity } from '../metric-figures.ts'
+import { percentText, quantity } from '../metric-figures.ts'
 import { joinSentences } from '../report-overview.ts'
 import { answersBlock, textChart } from '../result-blocks.ts'
 import { answerViews } from '../result/answers.ts'
@@ -96,10 +98,19 @@ function curveBlocks(runs: readonly RunColumn[], language: Language): Block[] {
         runs.flatMap(({ name, document, page }) => [
           ...paragraphs(name ?? ''),
           textChart(document, page, language),
+          ...paragraphs(serviceLine(page, language)),
         ]),
     },
     caption('figure', 1, { text: joinSentences(sentences, language), undrawn: sentences[0]! }, language),
   ]
+}
+
+/** The figures that a drawn chart has in its legend. */
+function serviceLine({ measures }: ResultPage, language: Language): string {
+  const lost = timeLostText(timeLostOf(measures))
+  if (lost === null) return ''
+  const share = textFor('chart.availability', { percent: percentText(100 * measures.availability!) })
+  return [lost, share].map((text) => formatText(text, language)).join(' · ')
 }
 
 /** The best change that the search has found, or that it has found none. Empty if the user has not asked. */

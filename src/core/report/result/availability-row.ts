@@ -1,4 +1,6 @@
 /** The chart's curve of availability, with the user's own requests below it. */
+import { timeLostOf, timeLostText } from '../../narrative/time-lost.ts'
+import { formatText } from '../../text/format.ts'
 import { common, lengthUs, type Span } from '../../measure/availability/spans.ts'
 import { meanStep, type ClientStep } from '../../measure/curves/steps.ts'
 import type { Measures } from '../../measure/measures.ts'
@@ -44,6 +46,7 @@ const spacerHeight = 6
 const ownLabelWidthMax = 280
 const visibleShareMin = 0.05
 const notesMax = 30
+const figureLengthMax = 12
 
 export function availabilityRow(
   run: ChartRun,
@@ -67,7 +70,7 @@ export function availabilityRow(
     // A small legend may reach down beside the user's requests.
     heights: [options.isCompact === true ? min - below : min, preferred, max],
     guideInset: above,
-    figure: figure && { text: figure.join(' '), tone: 'served' },
+    figure: figure && { text: figure.join(' · '), tone: 'served' },
     draw({ top, height }) {
       const plot = new CurvePlot(frame, { top: top + above, height: height - above - below })
       const isLarge = !options.isCompact && frame.left >= curveGutter && height - below >= largeLegendHeight
@@ -95,7 +98,7 @@ export function availabilityRow(
   }
 }
 
-/** The run's availability, as on every other screen. */
+/** The time lost, and then the availability. */
 function figureOf(run: ChartRun, frame: ChartFrame, { isRunning, untilUs }: CurveOptions): Figure | null {
   const { measures } = run
   if (measures?.curves === undefined || measures.curves.served.length === 0) return null
@@ -109,8 +112,8 @@ function figureOf(run: ChartRun, frame: ChartFrame, { isRunning, untilUs }: Curv
   const isPartial = isRunning ? hasFaultInStartup(run) : startUs > visibleShareMin * untilUs || hidesFault
   const of = isPartial ? 'from' : isRunning ? 'soFar' : 'run'
   return [
-    frame.text('report.percent', { value: percent(share) }),
-    frame.text(`chart.served.${of}`, { time: seconds(startUs) }),
+    formatText(timeLostText(timeLostOf(measures, isRunning))!, frame.language),
+    frame.text(`chart.served.${of}`, { percent: percent(share), time: seconds(startUs) }),
   ]
 }
 
@@ -121,35 +124,35 @@ function legend(
   top: number,
   isLarge: boolean,
 ): Content {
-  const [value = null, of] = shown ?? []
   const deadline = frame.text('page.deadline', {
     deadline: textFor('story.milliseconds', { value: measures?.deadlineMs ?? 0 }),
   })
-  const figure = (classes: string, y: number): Content =>
-    value !== null &&
+  const figure = (classes: string, lostY: number, shareY: number): Content =>
+    shown !== null &&
     element(
-      'text',
-      { x: 0, y, 'data-testid': 'chart-availability' },
-      element('tspan', { class: classes }, value),
-      element('tspan', { class: 'soft' }, ` ${of}`),
+      'g',
+      { 'data-testid': 'chart-availability' },
+      label(classes, 0, lostY, shown[0]),
+      label('soft', 0, shareY, shown[1]),
     )
-  const title = frame.text('chart.row.availability')
+  const [title, served] = [frame.text('chart.row.availability'), frame.text('chart.served')]
   if (!isLarge)
     return frame.legend(
       label('title', 0, top + 12, title),
       element(
         'g',
         {},
-        measures && element('title', {}, deadline),
-        label('soft', 0, top + 30, frame.text('chart.served')),
+        measures && element('title', {}, `${served} · ${deadline}`),
+        figure('large strong', top + 31, top + 48) || label('soft', 0, top + 30, served),
       ),
-      figure('large strong', top + 49),
     )
+  // Words in place of a number would reach the labels of the axis.
+  const isWide = shown !== null && shown[0].length > figureLengthMax
   return frame.legend(
     label('title larger', 0, top + 14, title),
-    label('soft', 0, top + 33, frame.text('chart.served')),
-    figure('figure', top + 60),
-    measures && label('soft', 0, top + 78, deadline),
+    label('soft', 0, top + 30, served),
+    figure(isWide ? 'title larger' : 'figure', top + 53, top + 69),
+    measures && label('soft', 0, top + 84, deadline),
   )
 }
 

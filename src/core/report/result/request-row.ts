@@ -1,4 +1,5 @@
 /** The chart's requests: a brick for each or, if they are too many, stacked areas. Late ones have the colours of their reasons. */
+import { timeLostOf, timeLostText, type TimeLost } from '../../narrative/time-lost.ts'
 import { couldServeIn } from '../../measure/disruption/quorum-track.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { RequestCounts, RequestState } from '../../measure/availability/answer.ts'
@@ -7,7 +8,6 @@ import type { ListedMiss } from '../../measure/availability/request-log.ts'
 import type { LostPart } from '../../measure/account/lost-parts.ts'
 import type { Span } from '../../measure/availability/spans.ts'
 import type { Measures } from '../../measure/measures.ts'
-import { percent } from '../../protocol/_parts/key-figure.ts'
 import { toneOfOutage } from '../../narrative/result/result-text.ts'
 import { seconds } from '../../narrative/result/service-answer.ts'
 import { textFor } from '../../text/catalogue-text.ts'
@@ -195,7 +195,7 @@ export function requestRow(
           annotations(measures, frame, top + labelRoom - 5, hasBricks || parts ? null : peak, startKey),
         hasScale && label('soft end', frame.right, top + 10, peakText(peak, frame)),
         isCompact && !isBelowCurve
-          ? briefLegend(measures, frame, top + height / 2)
+          ? briefLegend(measures && timeLostOf(measures, isRunning), frame, top + height / 2)
           : legend(measures, frame, bottom - (isBelowCurve ? 5 : 2), hasBricks, parts !== null),
       ]
     },
@@ -441,12 +441,9 @@ function peakText(peak: number, frame: ChartFrame): string {
   return frame.text('page.requests.peak', { count: peak.toLocaleString(frame.language) })
 }
 
-function briefLegend(measures: Measures | null, frame: ChartFrame, y: number): Content {
-  const availability = measures?.availability ?? null
-  return [
-    frame.title('requests', y - 2),
-    availability !== null && frame.subtitle('chart.availability', y + 15, { percent: percent(availability) }),
-  ]
+function briefLegend(lost: TimeLost | null, frame: ChartFrame, y: number): Content {
+  const text = lost && timeLostText(lost)
+  return [frame.title('requests', y - 2), text !== null && frame.subtitle(text.key, y + 15, text.values)]
 }
 
 function legend(

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { currentLanguage, t } from '../../kit/text/text.ts'
+import { currentLanguage, localize, t } from '../../kit/text/text.ts'
 import { toneIcons, toneOfRun } from '../../kit/verdict-state.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
@@ -11,7 +11,10 @@ import { useOriginText } from '../../stores/run/use-origin-text.ts'
 import { useRunTitle } from '../../stores/library/use-run-title.ts'
 import ContinueButton from '../../panels/library/ContinueButton.vue'
 import Icon from '../../kit/Icon.vue'
+import type { RunSummary } from '../../../contract/run.ts'
 import { driverCapabilities } from '../../../core/experiment/experiment.ts'
+import { timeLostText } from '../../../core/narrative/time-lost.ts'
+import { quantity } from '../../../core/report/metric-figures.ts'
 
 /** The latest runs with their outcomes. A click opens a run's summary. */
 const titleOf = useRunTitle()
@@ -32,6 +35,12 @@ function formatRecordedAt(recordedAt: string): string {
     currentLanguage.value,
     isToday ? { timeStyle: 'short' } : { dateStyle: 'medium' },
   )
+}
+
+function detailsOf(run: RunSummary): string {
+  const lost = timeLostText(run)
+  const service = lost === null ? [] : [localize(lost), localize(quantity(run.availability!, 'share'))]
+  return [...service, formatRecordedAt(run.recordedAt), run.headline[currentLanguage.value]].join(' · ')
 }
 </script>
 
@@ -58,9 +67,7 @@ function formatRecordedAt(recordedAt: string): string {
               >{{ titleOf(run)
               }}{{ run.origin && !isContinuation(run) ? ` · ${originText(run.origin).title}` : '' }}</span
             >
-            <span class="soft small truncate"
-              >{{ formatRecordedAt(run.recordedAt) }} · {{ run.headline[currentLanguage] }}</span
-            >
+            <span class="soft small truncate">{{ detailsOf(run) }}</span>
           </span>
         </button>
         <ContinueButton v-if="!driverCapabilities[run.driver].needsLaunch" :run="run" />

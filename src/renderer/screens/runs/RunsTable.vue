@@ -2,7 +2,8 @@
 import { computed } from 'vue'
 import type { SavedCampaign } from '../../../contract/campaign.ts'
 import type { RunSummary } from '../../../contract/run.ts'
-import { percentText, quantity } from '../../../core/report/metric-figures.ts'
+import { seconds } from '../../../core/narrative/result/service-answer.ts'
+import { percentText } from '../../../core/report/metric-figures.ts'
 import { useBugName } from '../../stores/run/use-mutants.ts'
 import { currentLanguage, localize, t } from '../../kit/text/text.ts'
 import { nestedRuns } from './run-tree.ts'
@@ -63,7 +64,7 @@ const columns = [
   { id: 'name' },
   { id: 'protocol' },
   { id: 'answer' },
-  { id: 'outage', isNumber: true },
+  { id: 'lost', isNumber: true },
   { id: 'availability', isNumber: true },
   { id: 'length', isNumber: true },
   { id: 'recorded' },
@@ -97,7 +98,7 @@ function labelsOf({ labels = [] }: RunSummary): LocalizedLabel[] {
           <button
             class="sort"
             type="button"
-            :title="column.id === 'outage' ? t('metric.about.longestOutage') : undefined"
+            :title="column.id === 'lost' ? t('metric.about.lost') : undefined"
             @click="sortBy(column.id)"
           >
             {{ t(`runs.${column.id}`) }}
@@ -148,8 +149,14 @@ function labelsOf({ labels = [] }: RunSummary): LocalizedLabel[] {
             }}</span>
           </td>
           <td class="of-answer"><Answer :run="run" /></td>
-          <td class="of-outage number mono">
-            {{ run.outageUs === 0 ? '–' : localize(quantity(run.outageUs / 1000, 'ms')) }}
+          <td class="of-lost number">
+            <span v-if="run.lostMs === null" class="soft" :title="t('metrics.notMeasurable')">–</span>
+            <template v-else-if="!run.hasRecovered">{{ t('story.timeLost.never') }}</template>
+            <template v-else-if="run.lostMs === 0">{{ t('metric.none') }}</template>
+            <span v-else class="mono">{{ localize(seconds(1000 * run.lostMs)) }}</span>
+            <span v-if="run.outageUs > 0" class="small soft about truncate">{{
+              t('runs.outage', { time: seconds(run.outageUs) })
+            }}</span>
           </td>
           <td class="of-availability number">
             <span v-if="run.availability === null" class="soft" :title="t('metrics.notMeasurable')">–</span>
@@ -293,7 +300,7 @@ function labelsOf({ labels = [] }: RunSummary): LocalizedLabel[] {
 
 @media (width < 600px) {
   .of-action,
-  .of-outage {
+  .of-lost {
     display: none;
   }
 

@@ -1,10 +1,11 @@
 import type { RunSummary } from '../../../contract/run.ts'
+import { timeLostOf } from '../../../core/narrative/time-lost.ts'
 import { useSorting, type Sorting } from '../../kit/use-sorting.ts'
 import { protocolTitle } from '../../stores/experiment/protocol-title.ts'
 import { useDeadlines } from '../../stores/library/deadlines.ts'
 import { useRunTitle } from '../../stores/library/use-run-title.ts'
 
-type RunColumn = 'name' | 'protocol' | 'answer' | 'outage' | 'availability' | 'length' | 'recorded'
+type RunColumn = 'name' | 'protocol' | 'answer' | 'lost' | 'availability' | 'length' | 'recorded'
 type RunRows = Sorting<RunSummary, RunColumn> & {
   readonly protocolTitleOf: (run: RunSummary) => string
   readonly withAdjustedDeadline: (run: RunSummary) => RunSummary
@@ -21,7 +22,7 @@ export function useRunRows(runs: () => readonly RunSummary[]): RunRows {
       name: (run) => titleOf(run),
       protocol: protocolTitleOf,
       answer: (run) => run.data ?? null,
-      outage: (run) => run.outageUs,
+      lost: (run) => (run.hasRecovered ? run.lostMs : Number.MAX_VALUE),
       availability: (run) => run.availability,
       length: (run) => run.workloadUs,
       recorded: (run) => Date.parse(run.recordedAt),
@@ -33,7 +34,7 @@ export function useRunRows(runs: () => readonly RunSummary[]): RunRows {
     const measures = deadlines.measuresOf(run.id)
     if (measures === undefined) return run
     const { availability, deadlineMs, longestOutageMs } = measures
-    return { ...run, availability, deadlineMs, outageUs: longestOutageMs * 1000 }
+    return { ...run, ...timeLostOf(measures), availability, deadlineMs, outageUs: longestOutageMs * 1000 }
   }
 
   return { ...sorting, protocolTitleOf, withAdjustedDeadline }
