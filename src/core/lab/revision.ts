@@ -117,3 +117,12 @@ export function criteriaOf(step: LabStep): unknown[] {
     }
   }
 }
+
+/** For a lab that was written for a release up to 0.10.0, and has not been verified with the figures of this one. */
+export function acceptingEarlierFigures(lab: Lab): Lab {
+  if (lab.format >= 10) return lab
+  const steps = lab.steps.map((step) =>
+    step.kind === 'experiment' ? { ...step, acceptsEarlierFigures: true as const } : step,
+  )
+  return { ...lab, steps }
+}

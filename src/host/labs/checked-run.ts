@@ -2,7 +2,7 @@
 import type { LabProgress } from '../../contract/lab.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { isClose } from '../../core/lab/grading/answers.ts'
-import { parseFactReference } from '../../core/lab/run/facts.ts'
+import { measuredFor, parseFactReference } from '../../core/lab/run/facts.ts'
 import type { ExperimentStep, Lab, LabStep } from '../../core/lab/lab.ts'
 import { figureMarks } from '../../core/lab/checks/observation.ts'
 import type { LibraryThread } from './lab-library.ts'
@@ -63,10 +63,11 @@ async function marksUnder(
   if (step.kind === 'observation' && step.about === experiment.id)
     return figureMarks(step, answer.last, await figuresOfRun(work.lab, step, runId, library))
   if (step.kind !== 'estimate' || step.theoretical !== undefined) return []
-  const [about, fact] = parseFactReference(step.fact)
+  const [about] = parseFactReference(step.fact)
   if (about !== experiment.id || typeof answer.first !== 'number') return []
-  const measured = (await library.call('facts', runId, experiment.facts, experiment))[fact]
-  return [typeof measured === 'number' && isClose(step, answer.first, measured)]
+  const facts = await library.call('facts', runId, experiment.facts, experiment)
+  const measured = measuredFor(step, answer.first, facts)
+  return [measured !== null && isClose(step, answer.first, measured)]
 }
 
 /** Null if a run has been deleted. */

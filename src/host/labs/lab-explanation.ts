@@ -1,6 +1,9 @@
 /** Prepares a lab's explanations for display. */
+import type { LabProgress } from '../../contract/lab.ts'
+import type { LabAnswer } from '../../core/lab/grading/answers.ts'
 import {
   fillPlaceholders,
+  measuredFor,
   parseFactReference,
   placeholdersIn,
   type Facts,
@@ -14,8 +17,12 @@ import { formatText } from '../../core/text/format.ts'
  * The lab with its placeholders filled from the learner's own runs (step → facts). The placeholder of a missing run
  * stays.
  */
-export function withFactsFilledIn(lab: Lab, facts: { readonly [step: string]: Facts }): Lab {
-  return { ...lab, steps: lab.steps.map((step) => fillStep(step, facts)) }
+export function withFactsFilledIn(
+  lab: Lab,
+  facts: { readonly [step: string]: Facts },
+  answers: LabProgress['answers'] = {},
+): Lab {
+  return { ...lab, steps: lab.steps.map((step) => fillStep(step, facts, answers[step.id]?.first ?? null)) }
 }
 
 /** Returns the lab without the `secret` markers that hide its injected bugs. Used once the student has found them. */
@@ -33,7 +40,11 @@ export function withoutSecrets(lab: Lab): Lab {
 const formatShort: TextFormatter = (sentence, language) =>
   formatText(sentence, language, { shortTimes: true })
 
-function fillStep(step: LabStep, factsByStep: { readonly [step: string]: Facts }): LabStep {
+function fillStep(
+  step: LabStep,
+  factsByStep: { readonly [step: string]: Facts },
+  guess: LabAnswer | null,
+): LabStep {
   const text = (source: LocalizedText, stepId: string | null): LocalizedText => {
     const context = {
       facts: stepId === null ? null : (factsByStep[stepId] ?? null),
@@ -60,9 +71,9 @@ function fillStep(step: LabStep, factsByStep: { readonly [step: string]: Facts }
       return { ...step, options }
     }
     case 'estimate': {
-      const [stepId, fact] = parseFactReference(step.fact)
-      const measured = factsByStep[stepId!]?.[fact]
-      return typeof measured === 'number' ? { ...step, measured } : step
+      const [stepId] = parseFactReference(step.fact)
+      const measured = measuredFor(step, guess, factsByStep[stepId!] ?? {})
+      return measured === null ? step : { ...step, measured }
     }
     case 'puzzle':
       return { ...step, solution: [] }

@@ -120,7 +120,7 @@ function studentApi(
       await liveSteps.settled(lab)
       const facts = await runFacts.of(lab, progress.of(lab.id).runs)
       const shown = withIncidentsHidden(progress.isBugRevealed(lab) ? withoutSecrets(lab) : lab, progress)
-      return withFactsFilledIn(shown, facts)
+      return withFactsFilledIn(shown, facts, progress.of(shown.id).answers)
     },
     'labs.answer': async (id, stepId, answer, seen) => {
       const { lab, step } = answeredStep(registry, id, stepId, answer)

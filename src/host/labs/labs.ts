@@ -13,7 +13,7 @@ import type { Preset } from '../../contract/preset.ts'
 import { reasonOf, UserError } from '../../contract/user-error.ts'
 import { fileBytesMax } from '../../contract/text-file.ts'
 import type { Lab, LabStep } from '../../core/lab/lab.ts'
-import { currentLabId } from '../../core/lab/revision.ts'
+import { acceptingEarlierFigures, currentLabId } from '../../core/lab/revision.ts'
 import { positionProblems } from '../../core/board/position-problem.ts'
 import { playProblems } from '../../core/board/puzzle-problem.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
@@ -132,7 +132,7 @@ export function readLab(path: string, presets = readPresets(() => undefined)): L
       throw new UserError(
         problemAt('id', textFor('labFile.idDiffersFromFolder', { id: lab.id, folder: baseNameOf(folder) })),
       )
-    return lab
+    return isShipped(lab.id) ? lab : acceptingEarlierFigures(lab)
   } catch (error) {
     if (error instanceof LabError)
       throw new LabError(error.problems.map((problem) => problemAt(path, problem)))

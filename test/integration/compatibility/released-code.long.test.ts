@@ -1,5 +1,5 @@
 /** What releases store since 0.2.0: users' code and its grades, runs of real processes, interrupted runs and backups. */
-import { cpSync, readFileSync, renameSync } from 'node:fs'
+import { cpSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { firstRelease, secondRelease } from '../../../src/core/lab/revision.ts'
@@ -57,6 +57,8 @@ describe.each(releasesInFull.filter(storesCode))('release %s', (release) => {
   test.each(Object.entries(expected.grades))(
     '%s has its points, attempts, answers and code',
     async (name, grade) => {
+      // The releases' command line left out the teacher's points for free texts.
+      rmSync(at('data', 'teacher-points.json'), { force: true })
       const { code, out, err } = await faultline('labs', 'grade', at('hand-ins', name), '--json')
       expect(code, out + err).toBe(0)
       const [graded] = (JSON.parse(out) as { grades: [SubmissionGrade] }).grades

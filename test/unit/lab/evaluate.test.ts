@@ -163,8 +163,9 @@ describe('lab checks on a recorded run', () => {
   })
 
   test('availability is compared with both the minimum and the maximum', () => {
+    // No node leads for 240 ms of the 880 ms from the first request to the last event.
     const availability = { kind: 'measure', measure: 'availabilityPercent' } as const
-    expect(passes({ ...availability, min: 99, max: 100 }, leaderCrash().run())).toBe(true)
+    expect(passes({ ...availability, min: 72, max: 73 }, leaderCrash().run())).toBe(true)
     expect(passes({ ...availability, max: 50 }, leaderCrash().run())).toBe(false)
   })
 })
@@ -177,7 +178,7 @@ test('the facts of an explanation come from the learner’s own run', () => {
     failoverMs: 240,
     majority: 3,
     operations: 2,
-    availabilityPercent: 100,
+    availabilityPercent: expect.closeTo(100 * (1 - 240 / 880)) as number,
     violation: { key: 'test.verdict' },
     violatedCheck: 'R4',
     blockedNode: null,

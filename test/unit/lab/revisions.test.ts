@@ -69,6 +69,14 @@ describe.each(releases)('release %s', (release) => {
   })
 })
 
+test('a built-in lab accepts only the current figures, and its earlier revisions those of their time too', () => {
+  const accepts = (lab: Lab): unknown => stepOf(lab, 'target', ['experiment']).acceptsEarlierFigures
+  expect([findLab(labs, 'nines'), findRevision(labs, 'nines', '25fd7eaf')!].map(accepts)).toEqual([
+    undefined,
+    true,
+  ])
+})
+
 // Start over keeps attempts and first answers by the step's id, also when it leads to a new revision.
 test('a question of the core path has the id of a released one only if it has the same options and key', () => {
   const keyOf = (step: LabStep): string => JSON.stringify(criteriaOf(step))

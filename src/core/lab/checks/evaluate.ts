@@ -28,6 +28,7 @@ import { checkRestartOfTry, closestCrash, isCausedBy, tiedRestartCheck } from '.
 import { runMismatchProblem } from './run-match.ts'
 import { askedFaults, needsLastingFault, type StudentTask } from '../advice/student-task.ts'
 import { noteKindsFor } from '../run/quantity.ts'
+import { withEarlierFigures } from '../grading/earlier-figures/earlier-figures.ts'
 import { isIncidentStep } from '../incident/incident.ts'
 import { attemptOf, resultOfAttempt } from '../incident/recorded-attempt.ts'
 
@@ -36,7 +37,9 @@ export function evaluateStep(step: ExperimentStep, run: LabRun, baselineRun: Lab
   if (isIncidentStep(step)) return resultOfAttempt(attemptOf(step, run))
   const problem = runMismatchProblem(step, run.experiment)
   if (problem !== null) return { passed: false, items: [{ passed: false, sentence: problem }] }
-  return evaluateChecks(step.checks, run, baselineRun, step.experiment)
+  const { acceptsEarlierFigures = false } = step
+  const asGraded = (one: LabRun): LabRun => ({ ...one, acceptsEarlierFigures })
+  return evaluateChecks(step.checks, asGraded(run), baselineRun && asGraded(baselineRun), step.experiment)
 }
 
 /**
@@ -50,15 +53,22 @@ export function evaluateChecks(
   experiment: StudentTask['experiment'] = { faults: [] },
   asked: readonly string[] = askedFaults({ checks, experiment }),
 ): LabCheckResult {
-  const runData = withCheckedTry(collectRunData(run, noteKindsFor(checks)), { checks, experiment }, asked)
+  const runData = collectRunData(run, noteKindsFor(checks))
   const ratios = checks.filter((check) => check.kind === 'ratio')
   const baselineData =
     baselineRun === null || ratios.length === 0 ? null : collectRunData(baselineRun, noteKindsFor(ratios))
-  const items = checks.map((check) => {
-    const item = evaluate(check, runData, baselineData, checks)
-    return item.passed || check.help === undefined ? item : { ...item, help: check.help }
-  })
-  return { passed: items.every((item) => item.passed), items }
+  const resultOf = (data: LabRunData, baseline: LabRunData | null): LabCheckResult => {
+    const tried = withCheckedTry(data, { checks, experiment }, asked)
+    const items = checks.map((check) => {
+      const item = evaluate(check, tried, baseline, checks)
+      return item.passed || check.help === undefined ? item : { ...item, help: check.help }
+    })
+    return { passed: items.every((item) => item.passed), items }
+  }
+  const result = resultOf(runData, baselineData)
+  if (result.passed || !runData.rules.hasEarlierFigures) return result
+  const earlier = resultOf(withEarlierFigures(runData), baselineData && withEarlierFigures(baselineData))
+  return earlier.passed ? earlier : result
 }
 
 /**

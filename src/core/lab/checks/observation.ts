@@ -1,6 +1,7 @@
 /** Observations: events and numbers that a student finds in their own run, and whether an answer matches them. */
 import type { LabAnswer } from '../grading/answers.ts'
 import type { Facts } from '../run/facts.ts'
+import { readingsOf } from '../run/readings.ts'
 import type { Lab, NumberFigure, ObservationStep, ObservedFigure, Operand } from '../lab.ts'
 import { shownSeconds, type RunQuantity } from '../run/quantity.ts'
 
@@ -77,6 +78,13 @@ export type AcceptedFigures = readonly (readonly number[])[]
  * of the figures.
  */
 export function acceptedFigures(step: ObservationStep, facts: Facts): AcceptedFigures | null {
+  const readings = readingsOf(facts)
+    .map((reading) => acceptedIn(step, reading))
+    .filter((values) => values !== null)
+  return readings.length === 0 ? null : step.figures.map((_, i) => readings.flatMap((values) => values[i]!))
+}
+
+function acceptedIn(step: ObservationStep, facts: Facts): AcceptedFigures | null {
   const all = withCorrections(step)
   const expected = expectedFigures(all, facts)
   if (expected === null) return null

@@ -13,6 +13,7 @@ import { isCommandRejectedNote, isRoleNote } from '../../model/note.ts'
 import type { OperatorAction } from '../../model/operator-action.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { EventKind, EventOf, TraceEvent } from '../../trace/event.ts'
+import type { RunRules } from '../run/run-rules.ts'
 import { hasDrill, isAllowed } from './actions.ts'
 import type { AttemptOutcome, AttemptState, GoalState, TakenAction } from './attempt.ts'
 import { DataAudit, isSameOperation } from './data-audit.ts'
@@ -70,11 +71,14 @@ export class AttemptFold {
   #harmedUs: number | null = null
   #outcome: AttemptOutcome | null = null
 
-  constructor(step: IncidentStep) {
+  constructor(step: IncidentStep, rules?: RunRules) {
     this.#step = step
     this.#opening = new Opening(step.experiment)
     this.#operator = new Operator(step, this.#moves)
-    this.#service = new RecentService(required(step.experiment.deadlineMs, 'An incident has a deadline.'))
+    this.#service = new RecentService(
+      required(step.experiment.deadlineMs, 'An incident has a deadline.'),
+      rules,
+    )
     this.#audit = new DataAudit(step)
   }
 

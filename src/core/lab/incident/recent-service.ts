@@ -1,7 +1,13 @@
-import { isApplicationRule } from '../../model/clients/rejection.ts'
+import { accountOf } from '../../measure/account/account.ts'
+import { curveOf, meanOver } from '../../measure/account/curve.ts'
+import { isLate, type Request } from '../../measure/account/request.ts'
+import { isAbort, isAnswer } from '../../measure/availability/answer.ts'
+import { lengthUs } from '../../measure/availability/spans.ts'
 import type { ClientId } from '../../model/identity.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { EventOf } from '../../trace/event.ts'
+import { earlierServedPercent } from '../grading/earlier-figures/earlier-figures.ts'
+import { rulesOf, type RunRules } from '../run/run-rules.ts'
 import type { AttemptFacts, GoalState } from './attempt.ts'
 
 const windowSeconds = 4
@@ -9,18 +15,23 @@ const windowUs = windowSeconds * 1_000_000
 /** Fewer answers prove nothing, so idle clients do not count as served. */
 const answersMin = 5
 
-/** How the requests of the last seconds fared. Earlier ones do not count, so that thinking costs the student nothing. */
+/**
+ * The account of service for the last seconds. Earlier ones do not count, so that thinking costs the student nothing.
+ * It rests on the requests alone, because the cluster's state would give the hidden faults away.
+ */
 export class RecentService {
   readonly #deadlineUs: number
-  readonly #invokedUs = new Map<ClientId, number>()
-  /** The latency of an unanswered request is infinite. */
-  readonly #ended: { readonly atUs: number; readonly latencyUs: number }[] = []
+  readonly #rules: RunRules
+  readonly #open = new Map<ClientId, Omit<Request, 'untilUs' | 'outcome'>>()
+  /** Those of two windows, since a request before the window can leave its client unserved in it. */
+  readonly #ended: Request[] = []
   #nowUs = 0
   #lastAnswerUs = 0
   #changedUs = 0
   #servedSinceUs: number | null = null
 
-  constructor(deadlineMs: number) {
+  constructor(deadlineMs: number, rules = rulesOf()) {
+    this.#rules = rules
     this.#deadlineUs = deadlineMs * 1000
   }
 
@@ -37,23 +48,25 @@ export class RecentService {
 
   advance(nowUs: number): void {
     this.#nowUs = nowUs
-    while ((this.#ended[0]?.atUs ?? Infinity) <= nowUs - windowUs) this.#ended.shift()
+    while ((this.#ended[0]?.untilUs ?? Infinity) <= nowUs - 2 * windowUs) this.#ended.shift()
   }
 
   observe(event: EventOf<'invoked' | 'completed'>): void {
     const { client, timeUs } = event
-    if (event.kind === 'invoked') return void this.#invokedUs.set(client, timeUs)
-    const invokedUs = this.#invokedUs.get(client) ?? 0
-    this.#invokedUs.delete(client)
-    const isAnswered = event.outcome === 'ok' || isApplicationRule(event.reason ?? '')
-    const latencyUs = isAnswered ? timeUs - invokedUs : Infinity
-    this.#ended.push({ atUs: timeUs, latencyUs })
-    if (isAnswered) this.#lastAnswerUs = timeUs
-    if (latencyUs <= this.#deadlineUs && invokedUs >= this.#changedUs) this.#servedSinceUs ??= timeUs
+    if (event.kind === 'invoked')
+      return void this.#open.set(client, { client, operation: event.operation, fromUs: timeUs })
+    const outcome = isAbort(event) ? 'abort' : isAnswer(event) ? 'success' : 'failure'
+    const request = { ...this.#open.get(client)!, untilUs: timeUs, outcome } as const
+    this.#open.delete(client)
+    this.#ended.push(request)
+    if (outcome !== 'success') return
+    this.#lastAnswerUs = timeUs
+    if (!isLate(request, this.#deadlineUs) && request.fromUs >= this.#changedUs)
+      this.#servedSinceUs ??= timeUs
   }
 
   get facts(): Pick<AttemptFacts, 'percent' | 'medianMs'> {
-    const latenciesUs = this.#ended.map(({ latencyUs }) => latencyUs).filter(Number.isFinite)
+    const latenciesUs = this.#successes.map(lengthUs)
     const medianUs = latenciesUs.sort((a, b) => a - b)[latenciesUs.length >> 1]
     return { percent: this.#percent, medianMs: medianUs === undefined ? null : Math.round(medianUs / 1000) }
   }
@@ -71,8 +84,8 @@ export class RecentService {
     const percent = this.#percent
     if (percent === null)
       return { status: 'open', sentence: textFor('incident.served.idle', { seconds: windowSeconds }) }
-    const isSteady =
-      this.#onTimeCount >= answersMin && this.#nowUs - (this.#servedSinceUs ?? Infinity) >= windowUs
+    const onTimeCount = this.#successes.filter((success) => !isLate(success, this.#deadlineUs)).length
+    const isSteady = onTimeCount >= answersMin && this.#nowUs - (this.#servedSinceUs ?? Infinity) >= windowUs
     const status = percent < needed ? 'unmet' : isSteady ? 'met' : 'open'
     return {
       status,
@@ -80,14 +93,25 @@ export class RecentService {
     }
   }
 
-  get #onTimeCount(): number {
-    return this.#ended.filter(({ latencyUs }) => latencyUs <= this.#deadlineUs).length
+  get #successes(): Request[] {
+    return this.#ended.filter((request) => request.outcome === 'success' && this.#isRecent(request))
   }
 
-  /** A request that is still waiting counts once its deadline has passed. */
+  #isRecent({ untilUs }: Request): boolean {
+    return untilUs > this.#nowUs - windowUs
+  }
+
+  /** The availability in the window; null without a request in it. */
   get #percent(): number | null {
-    const overdue = [...this.#invokedUs.values()].filter((atUs) => this.#nowUs - atUs > this.#deadlineUs)
-    const count = this.#ended.length + overdue.length
-    return count === 0 ? null : Math.floor((100 * this.#onTimeCount) / count)
+    const [deadlineUs, untilUs] = [this.#deadlineUs, this.#nowUs]
+    const open = [...this.#open.values()].map((one): Request => ({ ...one, untilUs, outcome: 'open' }))
+    const requests = [...this.#ended, ...open].sort((a, b) => a.fromUs - b.fromUs)
+    const recent = requests.filter((request) => this.#isRecent(request))
+    if (this.#rules.hasEarlierFigures) return earlierServedPercent(recent, deadlineUs)
+    if (recent.length === 0) return null
+    const period = { fromUs: requests[0]!.fromUs, untilUs }
+    const account = accountOf({ deadlineUs, period, requests, lacking: new Map(), idle: new Map() })
+    const mean = meanOver(curveOf(account), { fromUs: untilUs - windowUs, untilUs })
+    return mean === null ? null : Math.floor(100 * mean + 1e-9)
   }
 }

@@ -3,17 +3,18 @@ import { initialNodesOf } from '../../model/intervention.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import type { LabCheckResult } from '../lab.ts'
 import type { LabRun } from '../run/run-data.ts'
+import { rulesOf } from '../run/run-rules.ts'
 import { runMismatchProblem } from '../checks/run-match.ts'
 import { AttemptFold } from './attempt-fold.ts'
 import type { AttemptOutcome, AttemptState } from './attempt.ts'
 import type { IncidentStep } from './incident.ts'
 
 export type EndedAttempt = AttemptState & { readonly outcome: AttemptOutcome }
-type Recording = Pick<LabRun, 'experiment' | 'events'>
+type Recording = Pick<LabRun, 'experiment' | 'events' | 'appVersion'>
 
 /** Reads the events only up to the outcome, or to the end of the workload, where all faults are healed. */
-export function attemptOf(step: IncidentStep, { experiment, events }: Recording): EndedAttempt {
-  const fold = new AttemptFold(step)
+export function attemptOf(step: IncidentStep, { experiment, events, appVersion }: Recording): EndedAttempt {
+  const fold = new AttemptFold(step, rulesOf(appVersion))
   const problem =
     runMismatchProblem(step, experiment) ??
     (initialNodesOf(experiment).length === step.experiment.nodes ? null : textFor('incident.void.opening'))

@@ -6,6 +6,7 @@ import type { ScriptMove } from '../../model/meaning.ts'
 import type { OperatorAction } from '../../model/operator-action.ts'
 import { Simulation } from '../../simulator/simulation.ts'
 import type { TraceEvent } from '../../trace/event.ts'
+import type { RunRules } from '../run/run-rules.ts'
 import { AttemptFold } from './attempt-fold.ts'
 import type { IncidentStep } from './incident.ts'
 import type { EndedAttempt } from './recorded-attempt.ts'
@@ -24,6 +25,8 @@ export interface WayOptions {
   readonly timesMs?: readonly number[]
   /** Reseeds the run at the call, from where a live run goes its own way. */
   readonly seed?: number
+  /** Those of the recording that the simulation is to confirm. */
+  readonly rules?: RunRules
 }
 
 const tickMs = 50
@@ -36,9 +39,9 @@ const waitingMs = 12_000
 export function simulateWay(
   step: IncidentStep,
   actions: readonly OperatorAction[],
-  { timesMs, actAtMs = timesMs?.[0] ?? step.incident.calledAtMs + thinkingMs, seed }: WayOptions = {},
+  { timesMs, actAtMs = timesMs?.[0] ?? step.incident.calledAtMs + thinkingMs, seed, rules }: WayOptions = {},
 ): SimulatedWay {
-  const attempt = new SimulatedAttempt(step, seed)
+  const attempt = new SimulatedAttempt(step, seed, rules)
   attempt.wait(actAtMs - step.incident.calledAtMs)
   for (const [index, action] of actions.entries()) {
     if (index > 0) attempt.wait(timesMs ? timesMs[index]! - timesMs[index - 1]! : betweenActionsMs)
@@ -58,8 +61,8 @@ export class SimulatedAttempt {
   readonly #events: TraceEvent[] = []
   readonly #experiment: Experiment
 
-  constructor(step: IncidentStep, seed?: number) {
-    this.fold = new AttemptFold(step)
+  constructor(step: IncidentStep, seed?: number, rules?: RunRules) {
+    this.fold = new AttemptFold(step, rules)
     this.#experiment = { ...step.experiment, driver: 'simulated' }
     this.#simulation = new Simulation({ ...runSetup(this.#experiment), fingerprinted: false }, (event) => {
       this.#events.push(event)

@@ -8,10 +8,13 @@ import { subjectIn, withCheckedTry } from '../checks/evaluate.ts'
 import { evidenceText } from '../checks/evidence.ts'
 import type { StudentTask } from '../advice/student-task.ts'
 import { mapProse, withoutFormulas } from '../display/formulas.ts'
-import type { Lab } from '../lab.ts'
+import { isClose, type LabAnswer } from '../grading/answers.ts'
+import { withEarlierFigures } from '../grading/earlier-figures/earlier-figures.ts'
+import type { EstimateStep, Lab } from '../lab.ts'
 import { mainFault, mainPartition, servedAgainMs, findNextLeader } from './main-fault.ts'
 import { labMeasures } from '../../measure/metric-keys.ts'
 import { noteKindsFor, quantityOf, formatQuantity, type RunQuantity } from './quantity.ts'
+import { earlierMark, readingsOf } from './readings.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { mutantKey } from '../../protocol/contract.ts'
 
@@ -70,12 +73,29 @@ export function factsOf(
   task: StudentTask = { checks: [], experiment: run.experiment },
 ): Facts {
   const noteKinds = noteKindsFor([...Object.values(stepFacts), ...task.checks])
-  const runData = withCheckedTry(collectRunData(run, noteKinds), task)
-  return {
-    ...mapValues(readers, (read) => read(runData, task)),
-    ...Object.fromEntries(labMeasures.map((measure) => [measure, quantityOf({ measure }, runData)])),
-    ...mapValues(stepFacts, (quantity) => quantityOf(quantity, runData)),
+  const factsIn = (data: LabRunData): Facts => {
+    const runData = withCheckedTry(data, task)
+    return {
+      ...mapValues(readers, (read) => read(runData, task)),
+      ...Object.fromEntries(labMeasures.map((measure) => [measure, quantityOf({ measure }, runData)])),
+      ...mapValues(stepFacts, (quantity) => quantityOf(quantity, runData)),
+    }
   }
+  const runData = collectRunData(run, noteKinds)
+  const earlier = runData.rules.hasEarlierFigures ? factsIn(withEarlierFigures(runData)) : {}
+  return {
+    ...factsIn(runData),
+    ...Object.fromEntries(Object.entries(earlier).map(([name, fact]) => [earlierMark + name, fact])),
+  }
+}
+
+/** The value that an estimate is compared with: of several readings, one to which the guess is close. */
+export function measuredFor(step: EstimateStep, guess: LabAnswer | null, facts: Facts): number | null {
+  const [, name] = parseFactReference(step.fact)
+  const values = readingsOf(facts)
+    .map((reading) => reading[name])
+    .filter((value) => typeof value === 'number')
+  return values.find((value) => typeof guess === 'number' && isClose(step, guess, value)) ?? values[0] ?? null
 }
 
 /** Renders a sentence. The caller supplies the catalogue. */

@@ -1,5 +1,4 @@
 /** The quantities that a lab can read from a run: metrics, and aggregates over notes. */
-import { earlierFigures, type EarlierFigures } from '../grading/earlier-figures/earlier-figures.ts'
 import { unreachable } from '../../base/unreachable.ts'
 import type { Note } from '../../model/effect.ts'
 import type { FaultAction } from '../../model/fault.ts'
@@ -16,20 +15,23 @@ import { noteEvidence } from './blocked-transaction.ts'
 import type { Evidence } from '../checks/evidence.ts'
 import type { LabRunData, FaultSpan } from './run-data.ts'
 import { mainFault } from './main-fault.ts'
+import { availabilityIn, longestOutageMsIn, uptimeIn } from './service-in-period.ts'
 import { firstStaleRead, staleReadsIn } from './stale-reads.ts'
 import { unavailableKeyFraction, type Span } from './unavailable-keys.ts'
 
 /**
- * The readers of the measures that only labs compute; all other measures are rows of the table of metrics. A reader
+ * The readers of the measures that only labs compute, or cut to a period; all other measures are rows of the table of metrics. A reader
  * returns null if the run has no value.
  */
-const readers: { readonly [name in Exclude<LabMeasure, keyof typeof labMetrics>]: Reader } = {
+const readers: Record<Exclude<LabMeasure, keyof typeof labMetrics>, Reader> &
+  Partial<Record<LabMeasure, Reader>> = {
   /** Operations that were acknowledged or refused, of all that were invoked. */
   definitePercent: ({ operations: { ok, fail, info } }) =>
     percent((ok + fail) / Math.max(1, ok + fail + info)),
-  /** Unlike the metric, this includes slow answers, because submissions were graded by this length. */
-  outageMs: ({ longestUnservedMs }) => longestUnservedMs,
-  uptimePercent: ({ uptime }) => percent(uptime),
+  availabilityPercent: (_measures, runData, span) => percent(availabilityIn(span, runData)),
+  longestOutageMs: (_measures, runData, span) => longestOutageMsIn(span, runData),
+  outageMs: (_measures, runData, span) => longestOutageMsIn(span, runData),
+  uptimePercent: (_measures, runData, span) => percent(uptimeIn(span, runData)),
   operations: ({ operations: { ok, fail, info } }) => ok + fail + info,
   /** Unlike the metric, this also counts a leader's own new epochs, because submissions were graded by this count. */
   leaderChanges: ({ leaders }) => Math.max(0, leaders.length - 1),
@@ -40,7 +42,7 @@ const readers: { readonly [name in Exclude<LabMeasure, keyof typeof labMetrics>]
   nodes: (_measures, { run }) => run.experiment.nodes,
 }
 
-type Reader = (measures: Measures & EarlierFigures, runData: LabRunData, span: Span) => number | null
+type Reader = (measures: Measures, runData: LabRunData, span: Span) => number | null
 
 const wholeRun: Span = { fromUs: 0, untilUs: Infinity }
 
@@ -54,6 +56,7 @@ function isMetric(measure: LabMeasure): measure is keyof typeof labMetrics {
 
 function readerOf(measure: LabMeasure): Reader {
   if (!isMetric(measure)) return readers[measure]
+  if (readers[measure] !== undefined) return readers[measure]
   const id = labMetrics[measure]
   const { unit, labDefault = null } = metrics[id]
   return (measures) => {
@@ -173,34 +176,14 @@ function likeEventSeconds(filter: EventQuantity['event'], runData: LabRunData): 
 }
 
 function measureValue({ measure, during = 'run' }: MeasureQuantity, runData: LabRunData): number | null {
-  const read = readerOf(measure)
-  if (during === 'run') return read(asGraded(measure, runData.measures, runData), runData, wholeRun)
-  const fault = faultFor(during, runData)
+  const fault = during === 'run' ? undefined : faultFor(during, runData)
   if (fault === null) return null
-  if (measure !== 'staleReads')
-    return read(asGraded(measure, measuresDuring(fault, runData), runData, fault), runData, fault)
+  const replaced = runData.replacedValue?.(measure, fault)
+  if (replaced !== undefined) return replaced
+  const read = readerOf(measure)
+  if (fault === undefined) return read(runData.measures, runData, wholeRun)
+  if (measure !== 'staleReads') return read(measuresDuring(fault, runData), runData, fault)
   return runData.measures.consistency.staleReads === null ? null : staleReadsIn(fault, runData).length
-}
-
-const redefinedMeasures: readonly LabMeasure[] = [
-  'availabilityPercent',
-  'servedPercent',
-  'uptimePercent',
-  'outageMs',
-  'longestOutageMs',
-  'latencyP50Ms',
-  'latencyP99Ms',
-]
-
-/** Submissions were graded by the figures of earlier releases. Those take a pass over the trace, so only their readers get them. */
-function asGraded(
-  measure: LabMeasure,
-  measures: Measures,
-  { run }: LabRunData,
-  during?: Span,
-): Measures & EarlierFigures {
-  const unread = { uptime: null, longestUnservedMs: 0 }
-  return { ...measures, ...(redefinedMeasures.includes(measure) ? earlierFigures(run, during) : unread) }
 }
 
 /** The note or the first stale read that a quantity counts. Other measures have no single event. */

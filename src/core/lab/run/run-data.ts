@@ -3,6 +3,7 @@ import type { Experiment } from '../../experiment/experiment.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { isRoleNote } from '../../model/note.ts'
 import type { Verdict } from '../../model/verdict.ts'
+import type { LabMeasure } from '../../measure/metric-keys.ts'
 import type { Measures } from '../../measure/measures.ts'
 import type { Response } from '../../model/envelope.ts'
 import { linkConditions, linkIdsAmong } from '../../moves/links.ts'
@@ -24,6 +25,8 @@ export interface LabRun {
   readonly moveRows: readonly MoveRow[]
   /** The version that the student made the run with. By default, the current one. */
   readonly appVersion?: string
+  /** As the step says that it is checked for. */
+  readonly acceptsEarlierFigures?: boolean
 }
 
 /** A fault of the run: its start, end and targets, and the leader when it started. */
@@ -72,6 +75,8 @@ export interface LabRunData {
   readonly notes: readonly EventOf<'noted'>[]
   /** The run's measures, as shown in reports and the run list. */
   readonly measures: Measures
+  /** Replaces measures of the run, or of a fault's period. It returns undefined for those that stay. */
+  readonly replacedValue?: (measure: LabMeasure, during?: FaultSpan) => number | null | undefined
   /** The one of the student's tries that checks and facts are about, in place of the default of `mainFault`. */
   readonly judged?: FaultSpan
   /** Each check chooses its own fault, as the run's `rules` allow. */
@@ -105,7 +110,7 @@ export function collectRunData(run: LabRun, noteKinds: ReadonlySet<string> = new
   const operations = new Map(history.history.map((operation) => [operation.events[1], operation]))
   return {
     run,
-    rules: rulesOf(run.appVersion),
+    rules: { ...rulesOf(run.appVersion), ...(run.acceptsEarlierFigures && { hasEarlierFigures: true }) },
     history: history.history,
     narratedEvents,
     faults: faultsOf(run.experiment, narratedEvents, endUs),

@@ -1,4 +1,4 @@
-/** The rules of earlier releases that were more lenient. A run that was made under one keeps its points. */
+/** The rules of earlier releases. A run that was made under one keeps its points. */
 export interface RunRules {
   /** The first leader counted as a successor, although nobody had led before the fault. */
   readonly countsFirstLeader: boolean
@@ -6,10 +6,17 @@ export interface RunRules {
   readonly choosesFaultByCheck: boolean
   /** The restart after any crash counted. */
   readonly countsAnyRestart: boolean
+  /** Service and lost writes were measured otherwise; see `grading/earlier-figures/`. */
+  readonly hasEarlierFigures: boolean
 }
 
 /** `appVersion` is the version that the student made the run with. By default, the current one. */
 export function rulesOf(appVersion = ''): RunRules {
   const minor = Number(/^0\.(\d+)\./.exec(appVersion)?.[1] ?? Infinity)
-  return { countsFirstLeader: minor <= 6, choosesFaultByCheck: minor <= 7, countsAnyRestart: minor <= 8 }
+  return {
+    countsFirstLeader: minor <= 6,
+    choosesFaultByCheck: minor <= 7,
+    countsAnyRestart: minor <= 8,
+    hasEarlierFigures: minor <= 10,
+  }
 }

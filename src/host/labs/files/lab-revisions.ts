@@ -17,7 +17,13 @@ import {
 import { resourcesFolder } from '#platform/shipped.ts'
 import type { Preset } from '../../../contract/preset.ts'
 import type { Lab } from '../../../core/lab/lab.ts'
-import { currentLabId, hasSameGrading, hasSamePoints, releases } from '../../../core/lab/revision.ts'
+import {
+  acceptingEarlierFigures,
+  currentLabId,
+  hasSameGrading,
+  hasSamePoints,
+  releases,
+} from '../../../core/lab/revision.ts'
 import { withDiskErrors } from '../../../platform/disk-problem.ts'
 import { readPresets } from '../../presets/presets.ts'
 import { isShipped, teacherLabsFolder, readLabOrNothing, readLabs } from '../labs.ts'
@@ -94,7 +100,9 @@ function readReleases(): ShippedRelease[] {
         labs.push(
           ...builtInLabs
             .get(path)!
-            .map((lab) => withCorrectedKeys({ ...lab, id, hash: hashes[id] ?? lab.hash })),
+            .map((lab) =>
+              withCorrectedKeys({ ...acceptingEarlierFigures(lab), id, hash: hashes[id] ?? lab.hash }),
+            ),
         )
       }
     return { release, presets, labs }

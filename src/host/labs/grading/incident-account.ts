@@ -38,7 +38,7 @@ export function incidentAccount(
     .flatMap(({ attempt, excerpt, file: { record, trace } }) => {
       const events = excerptOf(trace)
       const { experiment, id } = record
-      const state = attemptOf(step, { experiment, events })
+      const state = attemptOf(step, { ...record, events })
       if (hasOtherOpening(step, state)) return []
       const origin = wording.say('happened.attempt', { attempt, driver: experiment.driver })
       const run: RecordedRepair = {

@@ -15,6 +15,7 @@ import { isAttemptEvent } from '../../../core/lab/incident/attempt-fold.ts'
 import type { IncidentStep } from '../../../core/lab/incident/incident.ts'
 import { attemptOf, type EndedAttempt } from '../../../core/lab/incident/recorded-attempt.ts'
 import { simulateWay } from '../../../core/lab/incident/simulate-way.ts'
+import { rulesOf, type RunRules } from '../../../core/lab/run/run-rules.ts'
 import { seconds } from '../../../core/narrative/result/service-answer.ts'
 import { clientContractOf } from '../../../core/protocol/contract.ts'
 import { ClientAudit } from '../../../core/replay/client-audit.ts'
@@ -51,23 +52,25 @@ export function verifiedAttempt(step: IncidentStep, file: RunFile, isExcerpt: bo
       yield event
     }
   }
-  const attempt = attemptOf(step, { experiment: file.record.experiment, events: verifiedEvents() })
-  if (isExcerpt && needsWholeRecording(step, attempt)) problem ??= textFor('grades.recording.noRepair')
+  const attempt = attemptOf(step, { ...file.record, events: verifiedEvents() })
+  const rules = rulesOf(file.record.appVersion)
+  if (isExcerpt && needsWholeRecording(step, attempt, rules)) problem ??= textFor('grades.recording.noRepair')
   // A void attempt earns nothing and says why, and a file that was changed from outside does not replay.
   if (problem === null || attempt.outcome.kind === 'void')
     return { attempt, problem: null, isOtherTrace: false }
   if (versionMismatchOf(file.record) === null) return { attempt, problem, isOtherTrace: false }
-  const isConfirmed = !needsWholeRecording(step, attempt) || repairsAtRecordedTimes(step, attempt)
+  const isConfirmed =
+    !needsWholeRecording(step, attempt, rules) || repairsAtRecordedTimes(step, attempt, rules)
   return { attempt, problem: isConfirmed ? null : textFor('grades.recording.noRepair'), isOtherTrace: true }
 }
 
-function repairsAtRecordedTimes(step: IncidentStep, attempt: EndedAttempt): boolean {
+function repairsAtRecordedTimes(step: IncidentStep, attempt: EndedAttempt, rules: RunRules): boolean {
   const taken = repairActionsOf(attempt)
   if (taken.length > simulatedActionsMax) return false
   const actions = taken.map(({ action }) => action)
   return (
-    simulateWay(step, actions, { timesMs: taken.map(({ atUs }) => atUs / 1000) }).state.outcome.kind ===
-    'repaired'
+    simulateWay(step, actions, { timesMs: taken.map(({ atUs }) => atUs / 1000), rules }).state.outcome
+      .kind === 'repaired'
   )
 }
 
@@ -80,11 +83,17 @@ export function hasOtherOpening({ incident }: IncidentStep, { outcome }: EndedAt
   return outcome.kind === 'void' && outcome.atUs < incident.calledAtMs * 1000
 }
 
-export function needsWholeRecording(step: IncidentStep, attempt: EndedAttempt): boolean {
+export function needsWholeRecording(step: IncidentStep, attempt: EndedAttempt, rules: RunRules): boolean {
   if (attempt.outcome.kind !== 'repaired') return false
   const actions = repairActionsOf(attempt).map(({ action }) => action)
   if (actions.length > simulatedActionsMax) return true
-  return cached(outcomes, [step, actions], () => simulateWay(step, actions).state.outcome.kind) !== 'repaired'
+  return (
+    cached(
+      outcomes,
+      [step, actions, rules],
+      () => simulateWay(step, actions, { rules }).state.outcome.kind,
+    ) !== 'repaired'
+  )
 }
 
 /** The events that the goals and the curve of availability need, numbered anew. */

@@ -19,7 +19,7 @@ import {
   type LabAnswer,
 } from '../../../core/lab/grading/answers.ts'
 import { evaluateStep } from '../../../core/lab/checks/evaluate.ts'
-import { factsOf, parseFactReference } from '../../../core/lab/run/facts.ts'
+import { factsOf, measuredFor, parseFactReference } from '../../../core/lab/run/facts.ts'
 import { forStudent } from '../for-student.ts'
 import { writtenLength } from '../../../core/lab/grading/identical-work.ts'
 import { isIncidentStep, type IncidentStep } from '../../../core/lab/incident/incident.ts'
@@ -498,12 +498,12 @@ async function isCloseEstimate(
 ): Promise<boolean> {
   if (typeof guess !== 'number') return false
   if (step.theoretical !== undefined) return isClose(step, guess, step.theoretical)
-  const [id, fact] = parseFactReference(step.fact)
+  const [id] = parseFactReference(step.fact)
   const replay = await replayOf(id, work)
   if (replay === null || replay.proof === 'changed') return false
   const about = stepOf(work.lab, id!, ['experiment'])
-  const measured = factsOf(replay.run, about.facts, about)[fact]
-  return typeof measured === 'number' && isClose(step, guess, measured)
+  const measured = measuredFor(step, guess, factsOf(replay.run, about.facts, about))
+  return measured !== null && isClose(step, guess, measured)
 }
 
 /**

@@ -1,5 +1,5 @@
 /** The lab report of a submission. The student's export and `faultline report` both come from here. */
-import { parseFactReference, factsOf } from '../../../core/lab/run/facts.ts'
+import { parseFactReference, factsOf, measuredFor } from '../../../core/lab/run/facts.ts'
 import { evaluateStep } from '../../../core/lab/checks/evaluate.ts'
 import { failedRunsOf } from '../../../core/lab/grading/failed-runs.ts'
 import {
@@ -117,12 +117,12 @@ async function labWorkOf(work: GradedWork, options: LabReportOptions): Promise<L
     }),
     measured: await byStep(async (step) => {
       if (step.kind !== 'estimate') return null
-      const [id, fact] = parseFactReference(step.fact)
+      const [id] = parseFactReference(step.fact)
       if (!isReplayed(id)) return null
       const { run, proof } = await replays.of(id)
       const about = stepOf(lab, id, ['experiment'])
-      const value = factsOf(run, about.facts, about)[fact]
-      return typeof value === 'number' && proof !== 'changed' ? value : null
+      const guess = submission.answers[step.id]?.first ?? null
+      return proof === 'changed' ? null : measuredFor(step, guess, factsOf(run, about.facts, about))
     }),
     figures: await byStep(async (step) => {
       const answer = submission.answers[step.id]

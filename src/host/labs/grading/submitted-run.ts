@@ -6,6 +6,7 @@ import { isRepeatable } from '../../../core/branch/branch.ts'
 import type { IncidentStep } from '../../../core/lab/incident/incident.ts'
 import { attemptOf } from '../../../core/lab/incident/recorded-attempt.ts'
 import { wayOf } from '../../../core/lab/incident/ways.ts'
+import { rulesOf } from '../../../core/lab/run/run-rules.ts'
 import type { SubmittedRun } from '../../../core/lab/grading/submission.ts'
 import { problemAt, textFor } from '../../../core/text/catalogue-text.ts'
 import { interruptedFingerprint } from '../../../core/report/document.ts'
@@ -45,8 +46,8 @@ function submittedExcerpt(
 ): Pick<SubmittedRun, 'file' | 'excerpt'> | null {
   const { experiment } = record
   const events = excerptOf(trace)
-  const attempt = attemptOf(step, { experiment, events })
-  if (needsWholeRecording(step, attempt)) return null
+  const attempt = attemptOf(step, { ...record, events })
+  if (needsWholeRecording(step, attempt, rulesOf(record.appVersion))) return null
   const way = wayOf(step.incident, attempt)
   const reason = way && quotedReason(way, attempt, recordedSetup(record), trace)
   const curves = { served: [], reads: null, upToDate: record.measures.curves?.upToDate ?? null }

@@ -7,6 +7,7 @@ import { RecentService } from '../../../../src/core/lab/incident/recent-service.
 import { attemptOf, resultOfAttempt } from '../../../../src/core/lab/incident/recorded-attempt.ts'
 import { simulateWay } from '../../../../src/core/lab/incident/simulate-way.ts'
 import { wayOf } from '../../../../src/core/lab/incident/ways.ts'
+import { rulesOf } from '../../../../src/core/lab/run/run-rules.ts'
 import type { Operation, Outcome } from '../../../../src/core/model/operation.ts'
 import type { EventOf } from '../../../../src/core/trace/event.ts'
 import { incidentOf } from './incidents.ts'
@@ -80,8 +81,12 @@ describe('The data of an incident', () => {
 
 describe('The service of an incident, with a deadline of 100 ms,', () => {
   /** A request every `everyMs` from 0 to `untilMs`. A latency of null is a prompt failure. */
-  function served(untilMs: number, latenciesMs: (number | null)[], { everyMs = 200, changedMs = 0 } = {}) {
-    const service = new RecentService(100)
+  function served(
+    untilMs: number,
+    latenciesMs: (number | null)[],
+    { everyMs = 200, changedMs = 0, version = '' } = {},
+  ) {
+    const service = new RecentService(100, rulesOf(version))
     service.onChange(1000 * changedMs)
     for (let i = 0; i * everyMs < untilMs; i++) {
       const latencyMs = latenciesMs[i % latenciesMs.length]
@@ -91,6 +96,7 @@ describe('The service of an incident, with a deadline of 100 ms,', () => {
         kind: 'completed',
         client,
         outcome,
+        reason: null,
         timeUs: timeUs + 1000 * (latencyMs ?? 1),
       } as EventOf<'completed'>)
     }
@@ -98,6 +104,7 @@ describe('The service of an incident, with a deadline of 100 ms,', () => {
     return service
   }
 
+  const old = { version: '0.10.0' }
   test.each([
     ['met after 4 s on time', served(4_200, [100]), 'met', 100, 100],
     ['open before that', served(4_000, [100]), 'open', 100, 100],
@@ -110,8 +117,25 @@ describe('The service of an incident, with a deadline of 100 ms,', () => {
     ],
     ['open with four answers', served(8_000, [50], { everyMs: 1_000 }), 'open', 100, 50],
     ['met with five', served(8_000, [50], { everyMs: 800 }), 'met', 100, 50],
-    ['met with exactly the share that is needed', served(5_000, [10, 40, 101, 20, 30]), 'met', 80, 30],
-    ['unmet with more slow answers', served(5_000, [10, 10, 10, 101]), 'unmet', 75, 10],
+    // A slow answer costs its 101 ms, and a failure the 200 ms until the next request.
+    ['met with a slow answer each second', served(5_000, [10, 40, 101, 20, 30]), 'met', 89, 30],
+    ['met with exactly the share that is needed', served(5_000, [10, 10, null, 10, 10]), 'met', 80, 10],
+    ['unmet with more failures', served(5_000, [10, 10, 10, null]), 'unmet', 75, 10],
+    [
+      'lower after a failure before the window',
+      served(4_900, [10, 10, 10, 10, null, ...Array<number>(20).fill(10)]),
+      'met',
+      97,
+      10,
+    ],
+    [
+      'met by the share of the requests in a run of 0.10.0',
+      served(5_000, [10, 40, 101, 20, 30], old),
+      'met',
+      80,
+      30,
+    ],
+    ['unmet with more slow answers in such a run', served(5_000, [10, 10, 10, 101], old), 'unmet', 75, 10],
     ['unmet with prompt failures', served(5_000, [10, null]), 'unmet', 50, 10],
     [
       'met whatever happened over 4 s ago',
@@ -130,7 +154,8 @@ describe('The service of an incident, with a deadline of 100 ms,', () => {
     service.observe({ kind: 'invoked', client: 'c2', timeUs: 4_900_000 } as EventOf<'invoked'>)
     expect(service.facts.percent).toBe(100)
     service.advance(5_000_001)
-    expect(service.facts.percent).toBe(Math.floor((100 * 20) / 21))
+    // One of two clients has lost 100 ms of the 4 s.
+    expect(service.facts.percent).toBe(98)
     service.onChange(5_000_001)
     expect(service.goal(80).status).toBe('open')
   })

@@ -56,7 +56,7 @@ function onCall(goals = ['served', 'kept', 'drill']) {
   }
   function request(operation: object, outcome: string): void {
     emit({ kind: 'invoked', client: 'c1', operation })
-    emit({ kind: 'completed', client: 'c1', outcome, value: data.elements })
+    emit({ kind: 'completed', reason: null, client: 'c1', outcome, value: data.elements })
   }
   /** A request ends every 100 ms. */
   function wait(ms: number, outcome = 'ok'): void {
