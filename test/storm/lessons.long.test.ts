@@ -17,7 +17,7 @@ const lessons: Record<string, readonly [string, RegExp, RegExp, RegExp?]> = {
   'distant-participant': [
     'safe',
     /^Not for 4\.\d s\. .* refused or aborted/,
-    /^Slow messages held up the requests\. Caused by the 250\sms delay.* a round trip takes 50\d\sms.* “no vote in time”/,
+    /Caused by the 250\sms delay.* a round trip takes 50\d\sms.* “no vote in time”/,
   ],
   // A leader commits with the disks of its followers, so its own is not waited for.
   'slow-leader-disk': ['safe', /^Yes/, /^4 of 5 nodes had no fault, and were still a quorum/],
@@ -27,11 +27,7 @@ const lessons: Record<string, readonly [string, RegExp, RegExp, RegExp?]> = {
     /^n1 returned with a higher term, and forced an election.* the partition/,
   ],
   'local-reads': ['wrong', /^Partly/, /^Injected bug: Any node serves reads from its local state/],
-  'distant-eager-node': [
-    'safe',
-    /^Not for/,
-    /^Slow messages kept the cluster without a leader.* n3 needs 2 votes .* n1 and n2 are delayed/,
-  ],
+  'distant-eager-node': ['safe', /^Not for/, /n3 needs 2 votes .* n1 and n2 are delayed/],
   'upgrade-with-bad-link': [
     'safe',
     /^Not for 3\.\d s/,
@@ -70,18 +66,14 @@ const lessons: Record<string, readonly [string, RegExp, RegExp, RegExp?]> = {
   'leader-crash': [
     'safe',
     /^Not for 0\.[2-6] s/,
-    /^The leader n\d crashed, and n\d took over .* until its election timeout fires: n\d is down/,
+    /^The leader n\d crashed, and n\d took over .* last heard from it at [\d.]+\ss: n\d is down/,
   ],
   'nodes-lost-one-by-one': [
     'safe',
     /^Not for 3\.\d s/,
     /^No majority was left while n1, n2 and n4 were down.*crash.*crash.*crash.* together/,
   ],
-  'timeout-below-round-trip': [
-    'safe',
-    /^Not for 4\.\d s/,
-    /^Slow messages kept the cluster without a leader.* are delayed, and a round trip takes 1\d\d ms/,
-  ],
+  'timeout-below-round-trip': ['safe', /^Not for 4\.\d s/, / are delayed, and a round trip takes 1\d\d ms/],
   'paxos-majority-down': [
     'safe',
     /^Not for [34]\.\d s/,
@@ -106,7 +98,7 @@ const lessons: Record<string, readonly [string, RegExp, RegExp, RegExp?]> = {
     /^Requests needed the participant n3, which was down/,
   ],
   'coordinator-crash': ['safe', /^Not for 4\.\d s/, /the coordinator n1: n1 is down/, /leader changes/i],
-  'lossy-multi-paxos': ['safe', /^Not for/, /^Lost messages held up .* 40 % message loss/],
+  'lossy-multi-paxos': ['safe', /^Not for/, /40 % message loss.* were lost/],
   'pbft-crash-and-liar': [
     'safe',
     /^Not for/,

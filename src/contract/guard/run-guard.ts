@@ -190,6 +190,7 @@ const chainStep = record({
   reason: v.exactOptional(choice(reasons)),
   timesOut: v.exactOptional(v.literal(true)),
   awaitsResend: v.exactOptional(v.literal(true)),
+  heardUs: v.exactOptional(amount),
 })
 const waitChain = v.pipe(list(chainStep, chainLengthMax), v.nonEmpty())
 
@@ -222,6 +223,7 @@ const lostTime = v.exactOptional(
         reason: choice(reasons),
         clientUs: amount,
         client: text(1_000),
+        seq: v.exactOptional(count),
         atUs: amount,
         chain: v.nullable(waitChain),
         refusal: v.exactOptional(v.string()),

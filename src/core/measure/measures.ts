@@ -78,7 +78,7 @@ export interface Measures {
   readonly serviceBlame?: Blame<ServiceRemainder>
   /** The reasons for which the late requests waited. Omitted if there are none, if the nodes state no waits, and up to 0.9.0. */
   readonly lostTime?: LostTime
-  /** For `why.wait`: the largest wait in the period of the answer about service. Omitted if unknown, and up to 0.8.0. */
+  /** Stored by 0.9.0 and 0.10.0, and read only without `lostTime`. */
   readonly largestWait?: LargestWait
   /** What the nodes said in the worst period. Omitted without one, and by releases before 0.6.0. */
   readonly said?: Said

@@ -6,7 +6,7 @@ import { sourcesFor } from './key-figures/sources.ts'
 import { narrate } from './narration.ts'
 
 /**
- * The events that a summary needs: faults, crashes and roles, the notes that key figures count, and the first narrated
+ * The events that a summary needs: faults, crashes and roles, the notes that a result counts, and the first narrated
  * note of every other kind. A whole trace and the `story` lane of its run file give the same result.
  */
 export function summaryEvents(info: ProtocolInfo, trace: Iterable<TraceEvent>): readonly TraceEvent[] {
@@ -18,7 +18,7 @@ export function summaryEvents(info: ProtocolInfo, trace: Iterable<TraceEvent>): 
 
 /** The filter of `summaryEvents` as a stateful predicate, to be called once for each event, in order. */
 export function summaryFilter(info: ProtocolInfo): (event: TraceEvent) => boolean {
-  const counted = new Set(sourcesFor(info).flatMap(({ notes }) => notes ?? []))
+  const counted = new Set(['quorumLost', ...sourcesFor(info).flatMap(({ notes }) => notes ?? [])])
   const seen = new Set<string>()
   const isNeeded = (event: TraceEvent): boolean =>
     event.kind === 'noted' &&

@@ -25,16 +25,22 @@ const outOfReachObstacles: readonly Obstacle[] = ['down', 'paused', 'partition']
 
 /** `n1 needs entry 6 on 3 nodes to commit it, and has it confirmed on 2: n3, n4 and n5 are down` */
 export function chainText(chain: WaitChain): CatalogueText {
-  const waits = joined(chain.map(({ text }) => text))
+  const waits = joined(chain.map(stepText))
   const inTheWay = obstaclesText(chain)
   return inTheWay === null ? waits : textFor('why.chain.blocked', { waits, obstacles: inTheWay })
+}
+
+function stepText({ text, heardUs }: ChainStep): CatalogueText {
+  if (heardUs === undefined) return text
+  const time = textFor('story.seconds', { value: (heardUs / 1_000_000).toFixed(2) })
+  return textFor('why.chain.heard', { text, time })
 }
 
 /** The chain, and then ever shorter ones that keep its last wait and its obstacles. */
 export function shortenedChains(chain: WaitChain): WaitChain[] {
   const first = chain[0]!
   const last = chain.at(-1)!
-  const gap = { ...first, text: verbatim('…') }
+  const { heardUs: _, ...gap } = { ...first, text: verbatim('…') }
   const chains = [chain]
   if (chain.length > 2) chains.push([first, gap, last])
   if (chain.length > 1) chains.push([gap, last])

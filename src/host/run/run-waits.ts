@@ -7,7 +7,7 @@ import { segmentsOf, type RunParent } from '../../core/branch/branch.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'
 import { systemModelOf } from '../../core/experiment/system-model-of.ts'
-import { countBefore, lengthUs, totalUs } from '../../core/measure/availability/spans.ts'
+import { countBefore, totalUs } from '../../core/measure/availability/spans.ts'
 import { cached, ClusterHistory } from '../../core/measure/disruption/cluster-history.ts'
 import { clusterStates } from '../../core/measure/disruption/cluster-states.ts'
 import { admittedNodes } from '../../core/measure/intervention-log.ts'
@@ -16,7 +16,6 @@ import { isQuorumKnown } from '../../core/moves/known-quorum.ts'
 import { serviceAnswer } from '../../core/narrative/result/service-answer.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
 import { Replayer } from '../../core/replay/replayer.ts'
-import { largestWait } from '../../core/replay/waits/largest-wait.ts'
 import { storedReasons } from '../../core/replay/waits/stored-reasons.ts'
 import { WaitProfile, type ProfileOptions } from '../../core/replay/waits/wait-profile.ts'
 import { Simulation } from '../../core/simulator/simulation.ts'
@@ -39,7 +38,7 @@ const intervalUsMin = 1_000
 const sequelUsMax = 1_000_000
 const yieldEvery = 16_384
 
-export type ProfiledWaits = Pick<Measures, 'lostTime' | 'largestWait'>
+export type ProfiledWaits = Pick<Measures, 'lostTime'>
 
 /** Empty if all requests were on time, in which case the trace is not read. */
 export async function profileWaits(
@@ -60,8 +59,7 @@ export async function profileWaits(
   if (parts.length === 0 || experiment.recording !== 'full' || serviceAnswer(run).state === 'overloaded')
     return {}
   const replayer = replayerOf(run)
-  const period = measures.worst
-  if (replayer === null && period === null) return {}
+  if (replayer === null) return {}
   const options = profileOptions(run, Math.max(totalUs(parts), totalClientUs(measures.losses)))
   const profile = new WaitProfile(options, replayer)
   const workloadUs = Math.round(1_000_000 * experiment.durationSeconds)
@@ -74,12 +72,10 @@ export async function profileWaits(
     ({ state, fromUs, untilUs }) => state !== 'available' && fromUs <= lastUs && lastUs < untilUs,
   )
   let untilUs = Math.min(workloadUs, Math.max(lastUs, Math.min(lastUs + sequelUsMax, lack?.untilUs ?? 0)))
-  let isCutShort = false
   for (const event of trace) {
     if (event.timeUs > untilUs) break
     profile.observe(event)
-    isCutShort = event.seq >= profiledEventsMax
-    if (isCutShort) {
+    if (event.seq >= profiledEventsMax) {
       untilUs = event.timeUs
       break
     }
@@ -89,14 +85,6 @@ export async function profileWaits(
   }
   const late = profile.end(untilUs)
   if (late.length === 0) return {}
-  const found = period && largestWait(late, period, options.deadlineUs)
-  // The limit on events may have ended the profile early. A share would then be a guess, and before half the period the wait too.
-  const isPartlySeen = found && isCutShort && untilUs < period.untilUs
-  const largest = isPartlySeen
-    ? untilUs > period.fromUs + lengthUs(period) / 2 && { ...found, share: null }
-    : found
-  const waits = { ...(largest && { largestWait: largest }) }
-  if (replayer === null) return waits
   const { model, knownLate } = options
   const { events } = profile.cluster
   const states = clusterStates({ ...options, events, topology: model, interferences: [], endUs: untilUs + 1 })
@@ -109,7 +97,7 @@ export async function profileWaits(
     history,
     seesEnd: untilUs === workloadUs,
   }
-  return { ...waits, lostTime: storedReasons(late, context) }
+  return { lostTime: storedReasons(late, context) }
 }
 
 function profileOptions({ experiment, measures }: ProfiledRun, lateUs: number): ProfileOptions {

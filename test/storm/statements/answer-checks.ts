@@ -368,9 +368,20 @@ export function checkWhyAnswer(
   }
   // These sentences name faults without blaming them.
   const blaming = why.text.replace(
-    /(Before the violation|Also active|This lasted until period)[^:]*: .*?\.(?: |$)/g,
+    /(Before the violation:|Also active|(Also i|I)n force:|Clients (also )?lost time|This came after) .*?\.(?: |$)/g,
     '',
   )
+  for (const [, kind, node, from] of why.text.matchAll(
+    /the (crash|pause|wipe) of (n\d+)(?: \([^)]*\))? from ([\d.]+)/g,
+  ))
+    expect(
+      run.faults.some(
+        ({ faultKind, targets, fromUs }) =>
+          faultKind === kind && targets.includes(node!) && isRounded(from!, 's', fromUs),
+      ),
+      'why: the period of a fault',
+      why,
+    )
   const count = /(\d+) faults \(/.exec(blaming)?.[1]
   if (count !== undefined) expect(Number(count) === named.length, 'why: number of faults', why)
   for (const [, kind, node] of blaming.matchAll(/[Tt]he (crash|pause|wipe) of (n\d+)/g))

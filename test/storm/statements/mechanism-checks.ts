@@ -3,7 +3,7 @@ import type { Measures } from '../../../src/core/measure/measures.ts'
 import type { Response } from '../../../src/core/model/envelope.ts'
 import type { ResultText } from '../../../src/core/narrative/result/result-text.ts'
 import { checkText, type Sentence } from './answer-checks.ts'
-import { isLeaderNote, isMissed, type Expect, type ObservedRun } from './observed-run.ts'
+import { isLeaderNote, isMissed, type Expect, type ObservedRun, type Period } from './observed-run.ts'
 import { isRounded } from './row-checks.ts'
 
 const leader = '(?:leader|primary|coordinator|controller|publisher)'
@@ -11,9 +11,9 @@ const nodeList = String.raw`(n\d+(?:(?:, | and )n\d+)*|\d+ nodes)`
 const states =
   '(down or paused|down|paused|stopped|out of (?:their )?reach|unreachable|unresponsive|Byzantine)'
 const absence = `${nodeList} w(?:as|ere) ${states}`
-const slowed =
-  '(?:held up the requests|kept the cluster without a leader|let rival proposers keep interrupting each other)'
-const loss = `the ${leader} (n\\d+) (crashed|was paused|was cut off|misbehaved|stepped down|fell silent)`
+const loss = `the ${leader} (n\\d+) (crashed|was paused|was cut off(?: one way)?|misbehaved|stepped down|fell silent)`
+
+const isWithin = ({ fromUs, untilUs }: Period, atUs: number): boolean => fromUs <= atUs && atUs < untilUs
 
 const takeoversOf = (run: ObservedRun, node: string): number[] =>
   run.notes('role').flatMap((note) => (note.node === node && isLeaderNote(note) ? note.timeUs : []))
@@ -24,33 +24,57 @@ export function checkMechanism(
   measures: Measures,
   { data, service, why }: ResultText,
   sentences: readonly string[],
+  periods: readonly Period[],
   expect: Expect,
 ): void {
   const isAboutData = data.state === 'lost' || data.state === 'wrong' || why.rule === 'injected-bug'
-  const known = service.state === 'served' ? survival(run) : lostService(run, measures)
-  if (!isAboutData)
-    for (const text of sentences) checkText(text.replace(/^In period \d+, /, ''), known, 'mechanism', expect)
+  const known = service.state === 'served' ? survival(run) : lostService(run, measures, periods)
+  if (!isAboutData) for (const text of sentences) checkText(text, known, 'mechanism', expect)
   for (const [pattern, holds] of damage(run))
     for (const match of `${data.text} ${why.text}`.matchAll(pattern))
       expect(holds(...match.slice(1)), `mechanism: ${match[0].replaceAll(/\d+(\.\d+)?/g, 'N')}`, why.text)
 }
 
-/** Each sentence must hold at the time of one of the stored examples or, in a run without reasons, of a disruption. */
-function lostService(run: ObservedRun, measures: Measures): Sentence[] {
+/**
+ * Each sentence must hold in one of the periods. A state must hold at the time of a stored example or, in a run without
+ * those, of a disruption.
+ */
+export function lostService(run: ObservedRun, measures: Measures, periods: readonly Period[]): Sentence[] {
   const examples = measures.lostTime?.examples ?? []
   const timesUs = [
     ...examples.map(({ atUs }) => atUs),
     ...measures.disruptions.map(({ fromUs, untilUs }) => (fromUs + untilUs) / 2),
-  ]
+  ].filter((atUs) => periods.some((period) => isWithin(period, atUs)))
   const at = (pattern: string, holds: (atUs: number, ...parts: string[]) => boolean): Sentence => [
     new RegExp(`^${pattern}`, 'i'),
     (...parts) => timesUs.some((atUs) => holds(atUs, ...parts)),
   ]
-  /** A sentence that only names a reason. The laws of lost time test those. */
-  const reason = (pattern: string, id: string): Sentence => [
-    new RegExp(`^(?:${pattern})`, 'i'),
-    () => examples.some((example) => example.reason === id) || (timesUs.length > 0 && examples.length >= 60),
-  ]
+  /** Whether some period has that many of the events, at exactly those nodes. */
+  const happened = (events: readonly { node: string; timeUs: number }[], count: number, list: string) =>
+    periods.some((period) => {
+      const within = events.filter(({ timeUs }) => isWithin(period, timeUs))
+      const nodes = [...new Set(within.map(({ node }) => node))].sort()
+      const named = list.match(/n\d+/g)?.sort().join() ?? list
+      return within.length === count && [nodes.join(), `${nodes.length} nodes`].includes(named)
+    })
+  const roles = run.notes('role')
+  const leads = roles.filter((note) => note['leads'] === true)
+  const changes = leads
+    .filter((note, i) => leads.slice(0, i).every((other) => Number(other['epoch']) <= Number(note['epoch'])))
+    .filter(({ node }, i, all) => i > 0 && node !== all[i - 1]!.node)
+  const stepDowns = roles.flatMap((note, i) => {
+    const before = roles.slice(0, i).findLast(({ node }) => node === note.node)
+    if (note['leads'] === true || before?.['leads'] !== true) return []
+    const isMeanwhile = ({ node, timeUs }: { node: string; timeUs: number }): boolean =>
+      node === note.node && before.timeUs <= timeUs && timeUs <= note.timeUs
+    if (run.events('crashed').some(isMeanwhile)) return []
+    const rival = roles.find(
+      (other) => other['role'] === 'raft.role.candidate' && other['epoch'] === note['epoch'],
+    )
+    const isOutbid = rival !== undefined && note['epoch'] !== before['epoch']
+    const why = isOutbid ? 'term' : run.notes('quorumLost', 'preempted').findLast(isMeanwhile)?.['kind']
+    return { node: note.node, timeUs: note.timeUs, why: why ?? '', rival: rival?.node }
+  })
   const hasFault = (node: string, kind: string, atUs: number): boolean =>
     run.activeFaults(atUs).some(({ faultKind, targets }) => faultKind === kind && targets.includes(node))
   const addresses = [...run.nodes, ...new Set(run.requests.map(({ client }) => client))]
@@ -118,11 +142,7 @@ function lostService(run: ObservedRun, measures: Measures): Sentence[] {
       (atUs, list, state) => areIn(list, state, atUs) && lacksMajority(atUs),
     ),
     at(
-      `(?:one replica group had no majority while|a key needed \\d+ of its replicas, but|requests needed \\d+ nodes, but|requests waited for a timeout while|requests could not go on while) ${absence}`,
-      (atUs, list, state) => areIn(list, state, atUs),
-    ),
-    at(
-      `${absence}, and kept (?:the lock until its lease expired|a lock that never expires)`,
+      `(?:one replica group had no majority while|a key needed \\d+ of its replicas, but|requests needed \\d+ nodes, but) ${absence}`,
       (atUs, list, state) => areIn(list, state, atUs),
     ),
     at('the network was split, and no side had a majority', (atUs) => hasCut(atUs) && lacksMajority(atUs)),
@@ -136,13 +156,6 @@ function lostService(run: ObservedRun, measures: Measures): Sentence[] {
     ),
     at(`requests needed the [a-z’ ]+ ${nodeList}, which w(?:as|ere) ${states}`, (atUs, list, state) =>
       areIn(list, state, atUs),
-    ),
-    at(String.raw`some clients kept waiting for (n\d+), which was ${states}`, (atUs, node, state) =>
-      isIn(state, node, atUs),
-    ),
-    at(
-      String.raw`clients kept waiting for (n\d+), which could not reach enough other nodes`,
-      (atUs, node) => isCut(node, atUs) || run.nodes.some((peer) => run.isStopped(peer, atUs)),
     ),
     at(
       String.raw`${loss}, and (?:a participant|(\d+) participants) stayed in doubt`,
@@ -163,10 +176,7 @@ function lostService(run: ObservedRun, measures: Measures): Sentence[] {
         ),
     ],
     [
-      new RegExp(
-        `^${loss}, and (only an operator could replace it|no other node took over|requests waited for a successor)`,
-        'i',
-      ),
+      new RegExp(`^${loss}(?:, and no other node took over)?(?=\\.$)`, 'i'),
       (old, how) => lossesUs(old, how).length > 0,
     ],
     [
@@ -186,40 +196,64 @@ function lostService(run: ObservedRun, measures: Measures): Sentence[] {
                   run.nodes.some((other) => epochOf(other, timeUs) < epochOf(node, timeUs)),
               ),
     ],
-    at(`(?:the slow (?:disks? of|nodes?)|disk writes on) ${nodeList} ${slowed}`, (atUs) =>
-      examples.some((example) => example.atUs === atUs && example.reason === 'slow'),
+    at(`requests depended on the slow disks? of ${nodeList}`, (atUs, list) =>
+      (list.match(/n\d+/g) ?? []).every((node) => hasFault(node, 'slow-disk', atUs)),
     ),
-    reason(`(?:lost|slow) messages ${slowed}|requests waited for slow disks, nodes or links`, 'slow'),
-    reason('requests needed nodes that were out of reach', 'unreachable'),
-    reason(
-      'requests waited until a timeout noticed the failure|an earlier fault had lost messages, and requests waited for a timeout',
-      'timeout',
-    ),
-    [
-      new RegExp(`^requests waited while the nodes chose a ${leader}`, 'i'),
-      () => examples.some((example) => /election|timeout/.test(example.reason)),
-    ],
-    reason(String.raw`the new leader n\d+ could not answer reads before its first write`, 'election'),
-    reason(
-      'rival proposers kept interrupting each other|requests waited for (?:a lock that was still held|other requests that came first)',
-      'contention',
-    ),
-    reason('requests waited for a node to catch up with the others', 'recovery'),
-    reason('requests waited for an operator to act', 'operator'),
-    reason('the ordinary round trips and disk writes took longer than the deadline', 'work'),
-    reason(
-      'the cluster could serve, but clients took long to find the right node|some clients asked only a node that could not serve them|clients waited for requests that an earlier fault had lost|(?:an open circuit breaker held requests|clients held their requests) back, although the cluster could serve',
-      'client',
+    at(
+      'requests depended on (slow links|links that lost messages)',
+      (atUs, what) =>
+        run.experiment.deeds !== undefined ||
+        (what === 'slow links' && run.experiment.sites !== undefined) ||
+        run
+          .activeFaults(atUs)
+          .some(({ faultKind }) =>
+            (what === 'slow links' ? /delay|clog|bandwidth|reorder/ : /loss|corrupt/).test(faultKind),
+          ),
     ),
     [
-      /^(?:That request then failed|The nodes turned requests down) with “(.*)”/i,
-      (words) => run.requests.some((request) => isMissed(request) && request.reason === words),
+      /^Some clients asked only a node that could not serve them/,
+      () => run.experiment.workload.targeting === 'home' || run.experiment.workload.policy.retries === 0,
     ],
     [
-      /^(Livelock: p|P)roposers without backoff kept preempting each other’s ballots/,
-      () =>
-        ['false', 'none'].includes(String(run.experiment.config['backOff'])) &&
-        run.notes('preempted').length >= 10,
+      new RegExp(String.raw`^The lead changed (\d+) times between ${nodeList}`),
+      (count, list) => happened(changes, Number(count), list),
+    ],
+    [
+      new RegExp(
+        String.raw`^${nodeList} stepped down( twice| \d+ times)?( because no quorum responded| because of a higher ballot| after ${nodeList} began a higher term)?(?=\.$)`,
+      ),
+      (list, times = '1', reason = '', rivals = '') => {
+        const why = /quorum/.test(reason)
+          ? 'quorumLost'
+          : /ballot/.test(reason)
+            ? 'preempted'
+            : reason && 'term'
+        const alike = stepDowns.filter((one) => one.why === why)
+        const areRivals = (rivals.match(/n\d+/g) ?? []).every((node) =>
+          alike.some(({ rival }) => rival === node),
+        )
+        return areRivals && happened(alike, Number.parseInt(times) || 2, list)
+      },
+    ],
+    [
+      /^A request of (\w+) failed with “(.*)”/,
+      (client, words) =>
+        run.requests.some(
+          (request) => request.client === client && isMissed(request) && request.reason === words,
+        ),
+    ],
+    [
+      /^Rival proposers preempted (\d+) ballots/,
+      // Those in the time without a quorum are not counted.
+      (count) => {
+        const lost = measures.quorum?.filter(({ state }) => state === 'lost') ?? []
+        const notes = run
+          .notes('preempted')
+          .filter(({ timeUs }) => !lost.some((span) => isWithin(span, timeUs)))
+        return periods.some(
+          (period) => notes.filter(({ timeUs }) => isWithin(period, timeUs)).length === Number(count),
+        )
+      },
     ],
   ]
 }

@@ -4,6 +4,7 @@ import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { runSetup } from '../../../src/core/experiment/run-setup.ts'
 import type { Measures } from '../../../src/core/measure/measures.ts'
 import { narrate } from '../../../src/core/narrative/narration.ts'
+import { moveGroups } from '../../../src/core/narrative/period-moves.ts'
 import { resultText, type ResultText } from '../../../src/core/narrative/result/result-text.ts'
 import type { WhyAnswer } from '../../../src/core/narrative/result/result.ts'
 import { summarizeRun } from '../../../src/core/narrative/run-summary.ts'
@@ -107,14 +108,17 @@ export function mechanismOf({ lead, detail, hasMechanism }: WhyAnswer): string[]
       ? Object.values(text.values).flatMap((part) => flattened(part as CatalogueText))
       : [text]
   const isAboutFaults =
-    /Caused |contribute|enough alone|fault disrupted|without any fault|No fault|^Only moves|^Period \d|^This began in period|^This lasted until period|^Requests were late |^From the start|^Clients also lost time|^Unclear|^Also active |^Before the violation|^Rule \d|^The bug |^No outage made|had acted on|^Move: |too little to tell|Re-runs|followed|unclear which|re-run/
+    /Caused |contribute|enough alone|fault disrupted|without any fault|No fault|^Only moves|^(Also i|I)n force|^This came after|^Clients (also )?lost time|^Unclear|^Also active |^Before the violation|^Rule \d|^The bug |^No outage made|had acted on|^Move: |too little to tell|Re-runs|followed|unclear which|re-run/
   return [lead, ...(detail === null ? [] : flattened(detail))]
     .map((text) => formatText(text, 'en', { fullStop: true }))
     .filter((text) => hasMechanism && !isAboutFaults.test(text))
 }
 
 /** Returns the statements that do not hold, and the number of tests made. */
-export function checkStatements({ run, statements }: Trial): { found: FalseStatement[]; count: number } {
+export function checkStatements({ run, statements, recording }: Trial): {
+  found: FalseStatement[]
+  count: number
+} {
   const { measures, verdicts, result, mechanism, said } = statements
   const found: FalseStatement[] = []
   let count = 0
@@ -127,7 +131,11 @@ export function checkStatements({ run, statements }: Trial): { found: FalseState
   checkServiceAnswer(run, measures, result.service, expect)
   checkDataAnswer(run, verdicts, result.data, expect)
   const others = checkWait(run, measures, result, mechanism, expect)
-  checkMechanism(run, measures, result, others, expect)
+  const periods = moveGroups(recording, run.endUs).map(({ fromUs }, i, all) => ({
+    fromUs,
+    untilUs: all[i + 1]?.fromUs ?? run.endUs + 1,
+  }))
+  checkMechanism(run, measures, result, others, periods, expect)
   checkQuotations(run, measures, said, logLinesOf(run, measures), expect)
   checkMovesInForce(run, verdicts, result, expect)
   if (
@@ -137,8 +145,7 @@ export function checkStatements({ run, statements }: Trial): { found: FalseState
     result.why.text.startsWith(mechanism[0])
   )
     expect(
-      mechanism[0].replace(/^In period \d+, /, '').split(' ').length <= 14 ||
-        result.why.rule === 'injected-bug',
+      mechanism[0].split(' ').length <= 14 || result.why.rule === 'injected-bug',
       'why: a long first sentence',
       mechanism[0],
     )

@@ -2,6 +2,7 @@
 import type { Measures } from '../../../src/core/measure/measures.ts'
 import type { WaitChain } from '../../../src/core/model/results/wait-chain.ts'
 import type { ResultText } from '../../../src/core/narrative/result/result-text.ts'
+import type { CatalogueText } from '../../../src/core/text/catalogue-text.ts'
 import { isMissed, type Expect, type ObservedRun } from './observed-run.ts'
 import { isRounded } from './row-checks.ts'
 
@@ -15,17 +16,34 @@ interface Stated {
 /** Returns the sentences that are not about the wait. */
 export function checkWait(
   run: ObservedRun,
-  { largestWait, lostTime }: Measures,
-  { why: { wait, rule } }: ResultText,
+  measures: Measures,
+  { why: { wait, rule, text } }: ResultText,
   sentences: readonly string[],
   expect: Expect,
 ): string[] {
   expect(wait !== null || rule !== 'wait', 'wait: missing')
-  if (wait !== null) checkObstacles(run, { ...wait, chain: largestWait!.chain }, expect)
+  if (wait !== null) {
+    const example = measures.lostTime!.examples.find(
+      ({ client, atUs }) => client === wait.client && atUs === wait.atUs,
+    )
+    const plain = (words: string): string => words.replaceAll(/\s/g, ' ').toLowerCase()
+    expect(plain(text).includes(plain(wait.text)), 'wait: not the one in the text', wait)
+    checkObstacles(run, { ...wait, chain: example?.chain ?? measures.lostTime!.examples[0]!.chain! }, expect)
+  }
+  return checkQuotedWaits(run, measures, sentences, expect)
+}
+
+/** Returns the sentences that quote no wait. */
+export function checkQuotedWaits(
+  run: ObservedRun,
+  { lostTime }: Measures,
+  sentences: readonly string[],
+  expect: Expect,
+): string[] {
   return sentences.filter((text) => {
     const time = /^At ([\d.]+)\ss: /.exec(text)?.[1]
     if (time === undefined) return true
-    const example = (lostTime?.examples ?? [largestWait!]).find(
+    const example = lostTime?.examples.find(
       ({ atUs, chain }) => chain && isRounded(time, 's', atUs) && text.includes(chain[0]!.node),
     )
     expect(example !== undefined, 'wait: its time', text)
@@ -39,6 +57,12 @@ export function checkWait(
   })
 }
 
+/** A protocol that runs several groups wraps a group's text. */
+function leaderValuesOf({ values }: CatalogueText): CatalogueText['values'] {
+  const inner = Object.values(values).find((value) => typeof value === 'object' && 'values' in value)
+  return 'leader' in values || 'to' in values || inner === undefined ? values : leaderValuesOf(inner)
+}
+
 function checkObstacles(run: ObservedRun, wait: Stated, expect: Expect): void {
   const { client, atUs, chain, sources } = wait
   const request = run.requests.find(
@@ -46,6 +70,16 @@ function checkObstacles(run: ObservedRun, wait: Stated, expect: Expect): void {
   )
   expect(request !== undefined, 'wait: its request was not waiting then', wait)
   const sinceUs = request?.fromUs ?? 0
+  for (const { node, heardUs } of chain.filter((step) => step.heardUs !== undefined)) {
+    const { leader, to = leader } = leaderValuesOf(
+      chain.find((step) => step.node === node && step.heardUs)!.text,
+    )
+    const timesUs = run
+      .events('delivered')
+      .flatMap((event) => (event.from === to && event.to === node ? event.timeUs : []))
+    const isLast = !timesUs.some((timeUs) => heardUs! < timeUs && timeUs < atUs)
+    expect(timesUs.includes(heardUs!) && isLast, 'wait: last heard', wait)
+  }
   // The obstacle of a redirect lies between the client and the node that it names.
   const asker = chain.at(-1)!.node
   const isBetween = (node: string, { from, to }: { from: string; to: string }): boolean =>

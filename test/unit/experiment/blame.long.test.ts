@@ -211,7 +211,7 @@ describe('blame by re-running', () => {
         1,
       )
     expect(why).toMatchObject({ state: 'one', faults: ['f2'] })
-    expect(why.text).toContain('Clients also lost time in period 1')
+    expect(why.text).toContain('Clients also lost time after the move at')
   })
 
   it('names only acceptors as missing from their quorum', async () => {
@@ -282,7 +282,7 @@ describe('blame is inferred, with the reason,', () => {
     const { disruptions, why } = await run(experiment, options)
     expect(disruptions[0]!.blame).toEqual({ method: 'inferred', sets: [['f1']], reason })
     expect(why).toMatchObject({ state: 'inferred', cause: 'no-quorum', faults: ['f1'] })
-    expect(why.text).toMatch(/^No majority was left while n1, n2 and n3 were down\. Period 1: crash/)
+    expect(why.text).toMatch(/^No majority was left while n1, n2 and n3 were down\. In force: the crash/)
   })
 
   it.each([

@@ -29,7 +29,7 @@ test('A cluster that is slow twice, briefly, is slow and not paused', async () =
   const { result } = await outputOf(validExperiment({ ...file, driver: 'simulated' }))
   expect(result.service.state).toBe('slow')
   expect(result.why.state).toBe('one')
-  expect(result.why.text).toContain('Clients also lost time in period')
+  expect(result.why.text).toContain('Clients also lost time ')
 })
 
 test('A site whose requests are all on time is fully available while another is isolated', async () => {

@@ -153,7 +153,7 @@ describe('the first sentence', () => {
     [
       'a slow disk beside a harmless crash',
       () => saved('harmless-crash'),
-      /^The slow disk of n1 held up the requests$/,
+      /^Requests depended on the slow disk of n1$/,
     ],
     [
       'a leader that only one node hears',
@@ -206,7 +206,7 @@ test('each step that harmed clients has its own sentence, and "Why?" points to t
     'n2 returned with a higher term',
     undefined,
   ])
-  expect(why.text).toContain('Clients also lost time in period 3.')
+  expect(why.text).toContain('(healing of the partition isolating n2).')
 })
 
 test('"Why?" is about the period of the outage beside it', async () => {

@@ -220,7 +220,8 @@ test('messages that are held throughout are named, although a later crash is an 
     [intercept(0, { type: 'Accept', count: null }, 'hold')],
     { durationSeconds: 3 },
   )
-  expect(why.text).toMatch(/Hold every later Accept message.* n3 is down/)
+  expect(why.text).toMatch(/Move: .*Accept message.* held.* n3 is down/)
+  expect(why.text).not.toContain('slow links')
 })
 
 test('a shard’s leader is not called the coordinator', async () => {

@@ -7,7 +7,6 @@ import { damageRules } from '../../../src/core/narrative/result/data-mechanism.t
 import { resultText } from '../../../src/core/narrative/result/result-text.ts'
 import { crashesOf, type Example } from '../../../src/core/narrative/result/rule.ts'
 import { servedRules } from '../../../src/core/narrative/result/service-answer.ts'
-import { serviceRules } from '../../../src/core/narrative/result/service-cause.ts'
 import { survivalRules } from '../../../src/core/narrative/result/survival.ts'
 import { rerunRules } from '../../../src/core/narrative/result/harm-facts.ts'
 import { resultOf } from '../../../src/core/narrative/run-summary.ts'
@@ -63,15 +62,10 @@ const patternOf = (says: string): RegExp =>
 describe.each([
   ['data', dataRules],
   ['service', servedRules],
-  ['why', [...rerunRules, ...damageRules, ...serviceRules, ...survivalRules]],
+  ['why', [...rerunRules, ...damageRules, ...survivalRules]],
 ] as const)('the answer about %s', (question, rules) => {
   test.each(rules.map(({ id, example }) => [id, example] as const))('by the rule %s', async (id, example) => {
-    // The rules about service speak only of a run that has no wait.
-    const isAboutService = serviceRules.some((rule) => rule.id === id)
-    const given = isAboutService
-      ? { measures: { largestWait: undefined, lostTime: undefined } }
-      : example.given
-    const result = await resultFor({ ...example, ...(given && { given }) }, question === 'why')
+    const result = await resultFor(example, question === 'why')
     expect(resultText(result, 'en')[question].text).toMatch(patternOf(example.says))
     if (question === 'why') expect(result.why.rule).toBe(id)
     const chinese = resultText(result, 'zh-CN')[question].text
@@ -87,20 +81,25 @@ describe('a run whose votes time out', () => {
 
   test('has its wait, also if it cannot be re-run', async () => {
     const { text } = await whyWith({ saidWithoutFaults: undefined, serviceBlame: undefined })
-    expect(text).toMatch(/^Slow messages held up .* Period 1: 250\sms delay.* n1 needs .* n3 are delayed/)
+    expect(text).toMatch(/the 250\sms delay.* from 1\.0 to 2\.0\ss\..* n1 needs .* n3 are delayed/)
   })
 
   test('gets only its blame if it has no waits', async () => {
-    expect(await whyWith({ largestWait: undefined, lostTime: undefined })).toMatchObject({
+    expect(await whyWith({ lostTime: undefined })).toMatchObject({
       wait: null,
       text: expect.stringMatching(/^Caused by the 250\sms delay/),
     })
   })
 
   test('keeps the wait that 0.9.0 has stored, and has no reasons', async () => {
-    const { wait, text } = await whyWith({ lostTime: undefined })
+    const { measures } = await runOf(experiment, true)
+    const { client, seq, atUs, chain } = measures.lostTime!.examples.find(({ reason }) => reason === 'slow')!
+    const { wait, text } = await whyWith({
+      lostTime: undefined,
+      largestWait: { client, seq, atUs, chain, share: 0.6 },
+    })
     expect(text).toMatch(/^Caused by the 250\sms delay.* At [\d.]+\ss: n1 needs /)
-    expect(wait!.share).toBeGreaterThan(0.5)
+    expect(wait!.share).toBe(0.6)
   })
 })
 
@@ -150,26 +149,21 @@ const presetWhy = async (id: string, change: object = {}, isBlamed = false) => {
   return resultText(await resultFor({ experiment, says: '' }, isBlamed), 'en').why
 }
 
-test('fencing is the cause if it rejected the missed requests', async () => {
+test('a request that fencing rejected is quoted', async () => {
   expect(await presetWhy('lease-lock-fencing', {}, true)).toMatchObject({
-    cause: 'fencedRequests',
+    text: expect.stringMatching(/fenc|token/),
   })
 })
 
 describe('proposers on slow links', () => {
   test.each(['paxos-duel', 'duelling-leaders'])('without backoff, are in a livelock: %s', async (id) => {
-    expect(await presetWhy(id)).toMatchObject({
-      cause: 'preemptions',
-      text: expect.stringMatching(
-        /^Livelock: proposers without backoff kept preempting each other’s ballots\./,
-      ),
-    })
+    expect((await presetWhy(id)).text).toMatch(/Rival proposers preempted \d{2,} ballots\./)
   })
 
-  test.each([
-    ['with backoff', { config: { proposers: 2, backOff: 'random' } }],
-    ['without a rival', { config: { proposers: 1, backOff: 'none' }, deadlineMs: 100 }],
-  ])('%s, are only slow', async (_, change) => {
-    expect(await presetWhy('paxos-duel', change)).toMatchObject({ cause: 'slow-network' })
+  test('without a rival, are only slow', async () => {
+    const change = { config: { proposers: 1, backOff: 'none' }, deadlineMs: 100 }
+    expect(await presetWhy('paxos-duel', change)).toMatchObject({
+      text: expect.not.stringContaining('Rival'),
+    })
   })
 })

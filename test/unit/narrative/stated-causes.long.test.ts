@@ -61,24 +61,26 @@ describe('a setting that a move changed', () => {
   })
 })
 
-describe('without re-runs, the moves of the worst step are named, and no cause is claimed', () => {
+describe('without re-runs, the faults of the worst period are named, and no cause is claimed', () => {
   const commit = { protocol: 'two-phase-commit' }
 
-  test('of two outages, the longer is explained, and the step of the other is named', async () => {
+  test('of two outages, the longer is explained, and the move of the other is named', async () => {
     const why = await whyOf(commit, [crash('n2', 1000, 1800), crash('n1', 3000, 4600)])
     expect(why).toMatch(
-      / Period 3: crash of n1[^.]*\. This lasted until period 4: restart of n1\..* also lost time in periods? 1\b/,
+      / In force: the crash of n1[^.]* from 3\.0 to 4\.6\ss\..* also lost time after the move at 1\.0\ss \(crash of n2/,
     )
-    expect(why).not.toMatch(/Caused|crash of n2/)
+    expect(why).not.toMatch(/Caused|the crash of n2/)
   })
 
-  test('an only outage has no other steps', async () => {
-    expect(await whyOf(commit, [crash('n1', 3000, 4600)])).toMatch(/ Period 1: crash of n1(?!.*also lost)/)
+  test('an only outage has no other periods', async () => {
+    expect(await whyOf(commit, [crash('n1', 3000, 4600)])).toMatch(
+      / In force: the crash of n1(?!.*also lost)/,
+    )
   })
 
   test('harm that goes on through a later move is named after the move that began it', async () => {
     const why = await whyOf(commit, [crash('n1', 1000), isolation('n4', 1600, 4900, 'everywhere')])
-    expect(why).toContain('This began in period 1: crash of n1')
+    expect(why).toMatch(/In force: the crash of n1[^.]* from 1\.0/)
   })
 })
 

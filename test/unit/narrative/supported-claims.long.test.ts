@@ -3,7 +3,7 @@ import { budgetOf } from '../../../src/core/experiment/all-faults.ts'
 import { checkLiveness } from '../../../src/core/experiment/budget/liveness.ts'
 import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
 import { recoveryMsMax } from '../../../src/core/measure/recovery.ts'
-import { neededNodesText } from '../../../src/core/narrative/result/lack-text.ts'
+import { stoppedState } from '../../../src/core/narrative/result/lack-text.ts'
 import { answerText } from '../../../src/core/narrative/result/result-text.ts'
 import { formatSummaryLine, summarizeRun } from '../../../src/core/narrative/run-summary.ts'
 import { summaryEvents } from '../../../src/core/narrative/summary-events.ts'
@@ -103,8 +103,7 @@ test('A paused node is called paused, although a crash is blamed with the pause'
     { kind: 'crashed', node: 'n4', timeUs: 1 },
     { kind: 'paused', node: 'n5', timeUs: 2 },
   ]
-  const textOf = (nodes) => neededNodesText({ evidence: { nodes } }, { events, atUs: 3 })
-  const arePaused = (...nodes) => formatText(textOf(nodes), 'en').endsWith('paused')
+  const arePaused = (...nodes) => stoppedState(nodes, 3, { events }) === 'paused'
   expect([arePaused('n5'), arePaused('n4'), arePaused('n4', 'n5')]).toEqual([true, false, false])
 })
 

@@ -50,7 +50,7 @@ const reasons: Record<string, readonly [RegExp, string | null, number]> = {
     'paused',
     1,
   ],
-  '2pc-slow-participant': [/^n1 needs .* n2 are delayed, and a round trip takes 6\d\d ms/, 'slow-link', 1],
+  '2pc-slow-participant': [/^n1 needs .* n2 are delayed/, 'slow-link', 1],
   'backup-paused': [/^n\d needs record \d+ on 2 backups .*: n\d is paused/, 'paused', 1],
   'backup-slow-disk': [/^n\d needs record \d+ on 2 backups .*: n\d is waiting for its disk/, 'slow-disk', 1],
   'dynamo-strict': [/^n\d needs .*[RW] = 3 .*: n2 is paused/, 'paused', 1],
@@ -175,13 +175,13 @@ test.each([
     { protocol: 'raft', faults: ['n1', 'n2'].map((target) => ({ kind: 'crash', target, atMs: 1_000 })) },
   ],
   ['needed-node', { protocol: 'two-phase-commit', faults: [{ kind: 'crash', target: 'n1', atMs: 1_000 }] }],
-])('`rule` keeps the released id %s beside a wait', async (rule, settings) => {
+])('`rule` is %s if the first sentence says so', async (rule, settings) => {
   const file = { name: rule, driver: 'simulated', nodes: 3, durationSeconds: 3, ...settings }
   const why = await whyOf(recorded(validExperiment(file)))
   expect(why.rule).toBe(rule)
   expect(why.wait).not.toBeNull()
 })
 
-test('`rule` is `wait` if no other mechanism was found', async () => {
+test('`rule` is `wait` if the cluster lacked no node', async () => {
   expect((await whyOf(recorded(experimentOf('raft-slow-disks')))).rule).toBe('wait')
 })

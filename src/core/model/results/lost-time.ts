@@ -42,6 +42,8 @@ export interface WaitExample {
   /** The lost time of this reason between those moves. */
   readonly clientUs: number
   readonly client: ClientId
+  /** Absent in a run of 0.10.0. */
+  readonly seq?: number
   readonly atUs: number
   /** Null if neither a node nor the trace gave a wait. */
   readonly chain: WaitChain | null

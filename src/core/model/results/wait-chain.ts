@@ -46,6 +46,8 @@ export interface ChainStep extends Pick<Wait, 'kind' | 'text' | 'count' | 'rule'
   readonly timesOut?: true
   /** A needed message was dropped by a crash or a partition that is over, and has not been sent again. */
   readonly awaitsResend?: true
+  /** For a follower, when the last message of its leader arrived. */
+  readonly heardUs?: number
 }
 
 /** At least one step. Each further step is the wait of a source of the one before, or of its lock's holder. */
@@ -85,7 +87,7 @@ export interface WaitingRequest {
   readonly chain: WaitChain
 }
 
-/** The kind of wait in which a run's late requests spent most of their time, with one example. */
+/** The one wait that a run of 0.9.0 has stored. */
 export interface LargestWait {
   /** The example's request and time. */
   readonly client: ClientId

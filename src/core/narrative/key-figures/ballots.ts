@@ -20,7 +20,9 @@ export const ballotFigures: FigureSource = {
 const duelMin = 3
 
 /** Leaves out the time without a quorum, in which ballots are retried and preempted whether or not proposers duel. */
-export function preemptionsOf(run: MeasuredRun): readonly NoteEvent<Note>[] {
+export function preemptionsOf(
+  run: Pick<MeasuredRun, 'measures' | 'narratedEvents'>,
+): readonly NoteEvent<Note>[] {
   const lost = run.measures.quorum?.filter(({ state }) => state === 'lost') ?? []
   return notesOf<Note>(run)('preempted').filter(
     ({ timeUs }) => !lost.some(({ fromUs, untilUs }) => fromUs <= timeUs && timeUs < untilUs),

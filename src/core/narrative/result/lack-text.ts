@@ -1,99 +1,108 @@
-/** Words what the cluster's state lacked: a quorum, a node or a leader. Each text is one short sentence. */
-import type { NodeId } from '../../model/identity.ts'
+/** Words what the cluster's state lacked at one time: a quorum, a node, or a way from the clients to either. */
+import { byName, type NodeId } from '../../model/identity.ts'
 import type { ClusterLack } from '../../model/results/lost-time.ts'
+import { blockedSources, stopsAllMessages, type WaitChain } from '../../model/results/wait-chain.ts'
+import { hasInitialNeeds, isQuorumKnown } from '../../moves/known-quorum.ts'
 import { leaderWord } from '../../protocol/_parts/leader-word.ts'
 import type { ProtocolInfo } from '../../protocol/contract.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import type { TraceEvent } from '../../trace/event.ts'
 import { nameList } from '../name-list.ts'
-import { seconds } from './service-answer.ts'
+import type { RunWithMoves } from '../period-moves.ts'
+import { isLasting } from './moves-in-force.ts'
 
-/** `events` have the crashes, pauses and starts. `atUs` is a time at which the lack held. */
-export interface LackContext {
-  readonly info: ProtocolInfo
-  readonly events: readonly TraceEvent[]
+export type RecordedRun = RunWithMoves & { readonly info: ProtocolInfo }
+
+/** One time at which a request waited. */
+export interface Situation {
   readonly atUs: number
+  readonly chain: WaitChain | null
+  readonly lack?: ClusterLack
+}
+
+/** A sentence, with the `rule` and the `cause` by which programs know it. */
+export interface Fact {
+  readonly text: CatalogueText
+  readonly rule: string
+  readonly cause: string
+  /** The faults without which the cluster would have had what it lacked. */
+  readonly faults?: readonly string[]
 }
 
 const namedMax = 3
 
-/** `n1 and n2 were down`. */
-export function absence(nodes: readonly NodeId[], state: string): CatalogueText {
-  const count = nodes.length
-  return textFor('why.nodesWere', { nodes: fewNames(nodes), count, state })
+/** Null if it lacked nothing, or only a leader. */
+export function lackFact(situation: Situation, run: RecordedRun): Fact | null {
+  const { lack, chain, atUs } = situation
+  const absent = (chain === null ? [] : blockedSources(chain)).filter(({ obstacle }) =>
+    stopsAllMessages(obstacle),
+  )
+  if (lack === undefined) return beyondTolerance(absent, atUs, run)
+  const { cause, evidence, faults } = lack
+  const { nodes, role, needed = 1 } = evidence
+  const fact = (rule: string, text: CatalogueText): Fact => ({ text, rule, cause, faults })
+  // A change of members or of settings can change what a request needs. Only a node's own wait then confirms the lack.
+  const isConfirmed = absent.some(({ isSpare }) => !isSpare)
+  if (cause === 'no-quorum' && needed > 1)
+    return isConfirmed || isQuorumKnown(run, [lack]) ? fact('no-quorum', quorumText(lack, atUs, run)) : null
+  if (cause === 'pinned-clients') return fact('pinned-clients', textFor('why.lack.pinned'))
+  if (cause === 'partition' && role === undefined)
+    return fact('stranded-clients', textFor('why.lack.stranded'))
+  if (nodes.length > 0 && (role !== undefined || cause === 'no-quorum' || cause === 'node-down'))
+    return isConfirmed || hasInitialNeeds(run, [lack]) ? fact('needed-node', nodeText(lack, atUs, run)) : null
+  if (chain === null || (cause !== 'slow-disk' && cause !== 'slow-network' && cause !== 'message-loss'))
+    return beyondTolerance(absent, atUs, run)
+  // A message that a move holds back looks delayed, whatever its link.
+  if (run.measures.interventions?.some(isLasting)) return null
+  const values = { cause: cause.replace('-', '_'), nodes: fewNames(nodes), count: nodes.length }
+  return { text: textFor('why.lack.degraded', values), rule: 'wait', cause }
+}
+
+function quorumText({ evidence }: ClusterLack, atUs: number, run: RecordedRun): CatalogueText {
+  const { nodes, needed = 0, groups = [], silent = [] } = evidence
+  const { family } = run.info
+  const hasGroups = run.info.shardLeaders !== undefined || family === 'locks'
+  const counted = family === 'partitioned-data' ? 'key' : 'count'
+  const quorum = family === 'consensus' ? 'majority' : hasGroups ? 'group' : counted
+  const absent = [...nodes, ...silent]
+  if (absent.length === 0) return textFor('why.lack.split', { quorum, needed })
+  const wouldSuffice = groups.reduce((sum, size) => sum + size, 0) >= needed
+  const state = silent.length > 0 ? 'silent' : stoppedState(nodes, atUs, run)
+  const absence = textFor('why.nodesWere', { nodes: fewNames(absent), count: absent.length, state })
+  return textFor(wouldSuffice ? 'why.lack.splitRest' : 'why.lack.quorum', { quorum, needed, absence })
+}
+
+function nodeText({ cause, evidence }: ClusterLack, atUs: number, run: RecordedRun): CatalogueText {
+  const { nodes, role = 'node', isCutOff, inDoubt = [] } = evidence
+  // Nodes that run and have their links, but are of no use, are mute.
+  const state = !isCutOff ? stoppedState(nodes, atUs, run) : cause === 'partition' ? 'unreached' : 'silent'
+  if (role === 'coordinator' && inDoubt.length > 0)
+    return textFor('why.lack.inDoubt', { loss: lossText(nodes[0]!, state, run), count: inDoubt.length })
+  if (role === 'quorum') return textFor('why.lack.quorumUnreached')
+  return textFor('why.lack.node', { role, count: nodes.length, nodes: fewNames(nodes), state })
+}
+
+/** The cluster's state takes a Byzantine node for one that works, so these are counted from the faults. */
+function beyondTolerance(absent: readonly { node: NodeId }[], atUs: number, run: RecordedRun): Fact | null {
+  const liars = liesAt(atUs, run).flatMap(({ targets }) => targets)
+  if (run.info.family !== 'byzantine' || liars.length === 0) return null
+  const faulty = [...new Set([...liars, ...absent.map(({ node }) => node)])].sort(byName)
+  const tolerated = run.info.faultModel.toleratedFailures(run.experiment.nodes)
+  const text = textFor('why.lack.tolerance', { nodes: fewNames(faulty), tolerated })
+  return faulty.length > Math.max(1, tolerated) ? { text, rule: 'no-quorum', cause: 'byzantine' } : null
+}
+
+export function liesAt(atUs: number, { measures }: RecordedRun): RecordedRun['measures']['faults'] {
+  return measures.faults.filter(
+    ({ kind, fromUs, untilUs }) => kind === 'byzantine' && fromUs <= atUs && atUs < (untilUs ?? Infinity),
+  )
 }
 
 export function fewNames(nodes: readonly NodeId[]): CatalogueText | string {
   return nodes.length > namedMax ? textFor('why.nodes', { count: nodes.length }) : nameList(nodes)
 }
 
-export function missingQuorumText({ evidence }: ClusterLack, context: LackContext): CatalogueText {
-  const { nodes, needed = 0, groups = [], silent = [] } = evidence
-  const { family } = context.info
-  const hasGroups = context.info.shardLeaders !== undefined || family === 'locks'
-  const counted = family === 'partitioned-data' ? 'key' : 'count'
-  const quorum = family === 'consensus' ? 'majority' : hasGroups ? 'group' : counted
-  const absent = [...nodes, ...silent]
-  const wouldSuffice = groups.reduce((sum, size) => sum + size, 0) >= needed
-  if (absent.length === 0) return textFor('why.lack.split', { quorum, needed })
-  const state = silent.length > 0 ? 'silent' : stoppedState(nodes, context)
-  return textFor(wouldSuffice ? 'why.lack.splitRest' : 'why.lack.quorum', {
-    quorum,
-    needed,
-    absence: absence(absent, state),
-  })
-}
-
-export function neededNodesText({ cause, evidence }: ClusterLack, context: LackContext): CatalogueText {
-  const { nodes, role = 'node', isCutOff, inDoubt = [] } = evidence
-  // Nodes that run and have their links, but are of no use, are mute.
-  const state = !isCutOff ? stoppedState(nodes, context) : cause === 'partition' ? 'unreached' : 'silent'
-  if (role === 'coordinator' && inDoubt.length > 0)
-    return textFor('why.lack.inDoubt', { loss: lossText(nodes[0]!, state, context), count: inDoubt.length })
-  if (role === 'quorum') return textFor('why.lack.quorumUnreached')
-  return textFor('why.lack.node', { role, count: nodes.length, nodes: fewNames(nodes), state })
-}
-
-export function failoverText(
-  { cause, evidence, hasReturned }: ClusterLack,
-  context: LackContext,
-): CatalogueText {
-  const { nodes, leaderWas, challenger, successor, leaderlessUs = 0 } = evidence
-  const [role, time] = [leaderRole(context.info), seconds(leaderlessUs)]
-  if (leaderWas === undefined)
-    return successor
-      ? textFor('why.lack.elected', { role, node: successor, time })
-      : textFor('why.lost.election', { role })
-  if (challenger !== undefined && context.info.family === 'consensus')
-    return textFor('why.lack.challenged', {
-      node: challenger,
-      epoch: context.info.id,
-      how: hasReturned ? 'returned' : 'came',
-    })
-  const loss = leaderLoss(evidence, context)
-  if (successor === undefined)
-    return textFor('why.lack.unreplaced', { loss, cause: cause === 'stuck-leader' ? 'stuck' : 'open' })
-  return textFor('why.lack.replaced', {
-    loss,
-    node: successor,
-    time,
-    who: nodes.includes(successor) ? 'same' : 'other',
-  })
-}
-
-/** Null unless the lack is that of a leader. */
-export function manualFailoverText({ evidence }: ClusterLack, context: LackContext): CatalogueText | null {
-  if (evidence.leaderWas === undefined) return null
-  return textFor('why.lack.unreplaced', { loss: leaderLoss(evidence, context), cause: 'manual' })
-}
-
-function leaderLoss({ nodes, leaderWas }: ClusterLack['evidence'], context: LackContext): CatalogueText {
-  const was = leaderWas === 'cut-off' ? 'unreached' : leaderWas!
-  return lossText(nodes[0]!, was === 'down' ? stoppedState(nodes, context) : was, context)
-}
-
 /** `the leader n1 crashed` */
-export function lossText(node: NodeId, was: string, { info }: Pick<LackContext, 'info'>): CatalogueText {
+export function lossText(node: NodeId, was: string, { info }: RecordedRun): CatalogueText {
   return textFor('why.lack.leader', { role: leaderRole(info), node, was })
 }
 
@@ -102,10 +111,7 @@ export function leaderRole(info: ProtocolInfo): CatalogueText {
   return info.shardLeaders === undefined ? leaderWord(info) : textFor('why.leader', { role: 'leader' })
 }
 
-function stoppedState(
-  nodes: readonly NodeId[],
-  { events, atUs }: LackContext,
-): 'paused' | 'down' | 'stopped' {
+export function stoppedState(nodes: readonly NodeId[], atUs: number, { events }: RecordedRun): string {
   const isPaused = (node: NodeId): boolean =>
     events.findLast(
       (event) =>

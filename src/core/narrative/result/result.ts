@@ -57,8 +57,10 @@ export interface Mechanism {
   readonly cause?: string
 }
 
-/** One example of the wait in which late requests spent most of their time. */
-export interface StatedWait extends Omit<LargestWait, 'chain'> {
+/** The wait that the answer quotes. */
+export interface StatedWait extends Omit<LargestWait, 'chain' | 'seq'> {
+  /** Null in a run of 0.10.0. */
+  readonly seq: number | null
   /** The node that waits, or the client if no node that it has asked states a wait. */
   readonly node: Address
   /** The `Wait.kind` and the `Wait.rule` at the end of the chain. */
@@ -74,7 +76,7 @@ export interface WhyAnswer extends Wording {
   readonly state: 'unknown' | 'inferred' | 'nothing' | 'no-fault' | 'one' | 'together' | 'either' | 'several'
   /** The id of the mechanism; null if none was found. */
   readonly rule: string | null
-  /** The `Mechanism.cause`, or else the cause of the period's disruption. Null if neither is known. */
+  /** The `Mechanism.cause`, or else the cause that the first sentence states. Null if neither is known. */
   readonly cause: string | null
   /** The ids of the faults that the answer blames. */
   readonly faults: readonly string[]
@@ -82,7 +84,6 @@ export interface WhyAnswer extends Wording {
   readonly hasMechanism: boolean
   /** The time that all clients lost, by its reasons, the largest first. In JSON it is a key of the result itself. */
   readonly lostTime: readonly { readonly reason: Reason; readonly clientMs: number }[]
-  /** For programs: the largest wait in the period of the answer about service. */
   readonly wait: StatedWait | null
   /** The result of leaving out each fault, blamed or not, in a few words. */
   readonly effects: readonly { readonly fault: string; readonly text: CatalogueText }[]

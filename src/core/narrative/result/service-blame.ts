@@ -17,11 +17,8 @@ import { switchedOff } from './moves-in-force.ts'
 import type { Mechanism, ServiceAnswer } from './result.ts'
 import { firstStatement, type Chosen } from './rule.ts'
 import { seconds } from './service-answer.ts'
-import { observedCause } from './service-cause.ts'
 
 export interface ServiceBlame {
-  /** How service was lost, if the cluster's states show it: "No majority was left while n1 and n2 were down." */
-  readonly observed: Chosen<Mechanism>
   /** Set if re-runs have shown that service is lost only with an injected bug. */
   readonly bug: Chosen<Mechanism>
   /** The blamed faults, and the sentences that name them. */
@@ -32,18 +29,17 @@ export interface ServiceBlame {
   readonly harm: Harm
 }
 
-/** With `isMechanismStated`, the caller already has a sentence on how service was lost. */
+/** With `hasMechanism`, the caller already has a sentence on how service was lost. */
 export function serviceBlame(
   measured: MeasuredRun,
   service: ServiceAnswer,
-  isMechanismStated: boolean,
+  hasMechanism: boolean,
 ): ServiceBlame {
   const { worst, deadlineMs, serviceBlame: recorded } = measured.measures
   const period: Span = worst!
   // Settings can change during a run. The explanation uses those at the period's end.
   const { config } = settingsAt(measured.experiment, period.untilUs - 1)
   const run = { ...measured, config: completeConfig(measured.info.configFields, config) }
-  const observed = observedCause(run)
   // Without re-runs, the recorded blame still says why there were none.
   const blame =
     recorded?.method === 'rerun'
@@ -56,7 +52,7 @@ export function serviceBlame(
   const isOutage = service.state === 'outage' || service.state === 'paused'
   const { missed } = countsAtEnd(service)
   const statement = blameStatement(blame, isOutage ? remainingOutage : remainingMisses, run, {
-    hasMechanism: isMechanismStated || observed !== null,
+    hasMechanism,
     effectsAddUp: !isOutage && !needsEveryFault(blame),
     isHalvedWithoutOneFault: !isOutage && blame.without?.some((rerun) => rerun.missed < missed / 2),
     isOneSlowRequest: service.state === 'slow' && missed === 1,
@@ -66,7 +62,6 @@ export function serviceBlame(
     untilUs: period.untilUs,
   })
   return {
-    observed,
     bug: firstStatement(rerunRules, harm),
     statement,
     isTested: blame.method === 'rerun' && !wasSandbox(run.experiment),

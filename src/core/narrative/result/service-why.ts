@@ -1,125 +1,125 @@
 /**
- * The sentences of "Why?" about lost service. They are those of the step that lost most time: the cluster's state and the
- * waits give its mechanism, and re-runs the faults. Without re-runs, the step's moves are named, and no cause is claimed.
+ * "Why?" about lost service: the sentences of the period that lost most time, and the faults that were in force in it.
+ * Only re-runs call a fault the cause.
  */
-import { isBackground } from '../../measure/recovery.ts'
+import type { FaultReport } from '../../measure/measures.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { wasSandbox } from '../../workload/workload.ts'
+import { faultNames, faultRoles, faultTitle } from '../fault-name.ts'
 import type { MeasuredRun } from '../key-figures/figure-source.ts'
-import { nameList } from '../name-list.ts'
-import type { RunWithMoves } from '../period-moves.ts'
-import { faultsBefore, faultSentences } from './blame-statement.ts'
+import { textList } from '../name-list.ts'
+import type { MoveGroup, RunWithMoves } from '../period-moves.ts'
+import { faultList, faultsBefore, type BlameStatement } from './blame-statement.ts'
 import { ruleFacts, settingFacts } from './harm-facts.ts'
-import { harmedPeriods, worstPeriod, type HarmedPeriod } from './harmed-periods.ts'
-import type { ServiceAnswer } from './result.ts'
-import { serviceBlame, type ServiceBlame } from './service-blame.ts'
-import { movesText, periodSentence, waitText } from './period-sentence.ts'
+import { harmedPeriods, type HarmedPeriod } from './harmed-periods.ts'
+import { actingBefore, interventionSentences, isLasting } from './moves-in-force.ts'
+import { periodSentences } from './period-sentence.ts'
+import type { ServiceAnswer, WhyAnswer } from './result.ts'
+import { serviceBlame } from './service-blame.ts'
 
-/** `events` are all of the run's summary events, from which its steps are numbered. */
+/** `events` are all of the run's summary events, from which its periods are numbered. */
 export type ExplainedRun = MeasuredRun & Pick<RunWithMoves, 'events'>
 
-/** The step that is explained, and what is known about its harm. */
-interface Account {
-  /** Undefined if only start-up had late requests. */
-  readonly step: HarmedPeriod | undefined
-  /** The number of the step in which its harm began. */
-  readonly origin: number
-  readonly decidingFault?: string | undefined
-  /** Empty if it is unknown. */
-  readonly mechanism: readonly CatalogueText[]
-  readonly evidence: readonly CatalogueText[]
-}
+export type ServiceWhy = BlameStatement & Pick<WhyAnswer, 'rule' | 'cause' | 'wait' | 'hasMechanism'>
 
-/** Of more harmed steps than this, only the number is given. */
-const numberedMax = 5
+/** More faults, moves or other periods than this are counted. */
+const namedMax = { faults: 5, moves: 3, periods: 2 }
 
-export function serviceWhy(
-  run: ExplainedRun,
-  service: ServiceAnswer,
-): { sentences: CatalogueText[]; hasMechanism: boolean; blamed: ServiceBlame } {
-  const steps = harmedPeriods(run, run.endUs)
-  const period = run.measures.worst!
-  const step = worstPeriod(steps, period)
-  const reasoned = step === undefined || step.examples.length === 0 ? null : reasonedAccount(run, step)
-  const blamed = serviceBlame(run, service, reasoned !== null && reasoned.mechanism.length > 0)
-  const account = reasoned ?? observedAccount(run, step, blamed)
-  const { origin, decidingFault, mechanism, evidence } = account
-  const { bug, statement, harm } = blamed
+export function serviceWhy(run: ExplainedRun, service: ServiceAnswer): ServiceWhy {
+  const worst = run.measures.worst!
+  const periods = harmedPeriods(run, run.endUs)
+  const period = periods.find(({ isWorst }) => isWorst) ?? { ...worst, number: 0, moves: [], isWorst: true }
+  const { facts, wait, quoted } = periodSentences(period, run)
+  const [first] = facts
+  const { bug, statement, harm, isTested } = serviceBlame(run, service, first !== undefined)
+  const mechanism = [...facts.map(({ text }) => text), ...(bug?.statement.statements ?? [])]
 
-  const isUntouched = run.measures.faults.length === 0 && !step?.moves.length
-  // Blame that leaves out the fault which completed the step's lack is about a milder harm of the same period.
-  const isSameHarm = decidingFault === undefined || statement.faults.includes(decidingFault)
-  const isBlamed = isUntouched || (blamed.isTested && isSameHarm)
-  const faults = isBlamed ? statement.sentences : moveSentences(run, account)
-  const others = otherSteps(steps.filter((one) => one !== step && (isBlamed || one.number !== origin)))
+  // Blame that leaves out the fault which completed the lack is about a milder harm at the same time.
+  const lastFault = first?.faults?.at(-1)
+  const isBlamed = isTested && (lastFault === undefined || statement.faults.includes(lastFault))
+  const isUntouched = run.measures.faults.length === 0 && period.moves.length === 0
+  const blame = isBlamed || isUntouched ? statement.sentences : []
+  const inForce = faultsBefore(run, period.untilUs).filter(
+    ({ fault, fromUs, untilUs }) =>
+      (fromUs >= period.fromUs || (untilUs ?? Infinity) > period.fromUs) &&
+      !(isBlamed && statement.faults.includes(fault)),
+  )
+  const lasting = actingBefore(run, period.fromUs - 1).filter(isLasting)
+  const place = blame.length > 0 && statement.faults.length > 0 ? 'also' : 'only'
+  const leads = mechanism.length + blame.length === 0
   const sentences = [
     ...mechanism,
-    ...(bug?.statement.statements ?? []),
-    ...faults,
-    ...evidence,
-    ...others,
-    ...(isBlamed || bug ? [] : ruleFacts(harm)),
+    ...blame,
+    ...inForceTexts(inForce, leads ? 'lead' : place, run),
+    ...(isBlamed ? [] : otherMoves(period, leads && inForce.length === 0)),
+    ...(isBlamed || isUntouched ? [] : interventionSentences(lasting, run)),
+    ...quoted,
   ]
-  if (!wasSandbox(run.experiment)) sentences.push(...settingFacts(harm, period.untilUs, sentences))
+  if (sentences.length === 0) sentences.push(textFor('why.unknown'))
+  sentences.push(...otherPeriods(periods, period), ...(isBlamed || bug ? [] : ruleFacts(harm)))
+  if (!wasSandbox(run.experiment)) sentences.push(...settingFacts(harm, worst.untilUs, sentences))
   if (statement.faults.length === 0 && run.measures.processorWaits) sentences.push(textFor('why.stalled'))
-  return { sentences, hasMechanism: mechanism.length > 0 || bug !== null, blamed }
-}
-
-function reasonedAccount(run: ExplainedRun, step: HarmedPeriod): Account {
-  const { lead, sequel, evidence, origin, decidingFault } = periodSentence(step, run)
   return {
-    step,
-    origin,
-    decidingFault,
-    mechanism: lead === null ? [] : [lead],
-    evidence: [...sequel, ...evidence],
+    ...statement,
+    sentences,
+    wait,
+    hasMechanism: mechanism.length > 0,
+    rule: bug?.rule ?? first?.rule ?? (wait && 'wait'),
+    cause: bug?.statement.cause ?? first?.cause ?? null,
   }
 }
 
-/** The cluster's states say what they can about the period of the answer about service. A run of 0.9.0 keeps its wait. */
-function observedAccount(
-  { measures }: ExplainedRun,
-  step: HarmedPeriod | undefined,
-  { observed }: ServiceBlame,
-): Account {
-  const { largestWait, lostTime } = measures
-  const evidence = lostTime === undefined && largestWait !== undefined ? [waitText(largestWait)] : []
-  return { step, origin: step?.number ?? 0, mechanism: observed?.statement.statements ?? [], evidence }
+/** A first sentence about several faults has no room for their periods, which then follow. */
+function inForceTexts(reports: readonly FaultReport[], place: string, run: ExplainedRun): CatalogueText[] {
+  if (reports.length === 0) return []
+  if (place !== 'lead' || reports.length === 1)
+    return [textFor('why.inForce', { place, faults: withPeriods(reports, run) })]
+  const faults = faultNames(reports, run.measures.faults)
+  return [textFor('why.inForce', { place, faults }), ...inForceTexts(reports, 'only', run)]
 }
 
-/** Links that outlast a timeout are no move, and belong to no step, so they are named too. */
-function moveSentences(run: ExplainedRun, { step, origin, mechanism }: Account): CatalogueText[] {
-  const links = faultsBefore(run, 1).filter((report) => isBackground(report, run.measures))
-  const group = step?.all[origin]
-  const hasMoves = group !== undefined && group.moves.length > 0
-  const lead = hasMoves ? textFor('why.late', { number: origin }) : textFor('why.unknown')
-  const place = origin === step?.number ? 'own' : 'earlier'
-  return [
-    ...(mechanism.length === 0 ? [lead] : []),
-    ...(hasMoves
-      ? [
-          textFor('why.step', {
-            number: origin,
-            moves: movesText(group),
-            place: origin === 0 ? 'start' : place,
-          }),
-        ]
-      : []),
-    ...faultSentences('why.alsoActive', links, run),
-  ]
-}
-
-function otherSteps(steps: readonly HarmedPeriod[]): CatalogueText[] {
-  const numbers = steps.flatMap(({ number }) => number || [])
-  const count = numbers.length
-  if (steps.length === 0) return []
-  const which =
-    steps.length > numberedMax ? 'many' : count === 0 ? 'start' : count < steps.length ? 'both' : 'steps'
-  return [
-    textFor('why.otherSteps', {
-      which,
-      numbers: nameList(numbers),
-      count: which === 'many' ? steps.length : count,
+/** `the crash of n2 from 2.0 s on, and the wipe of n3 at 4.0 s` */
+function withPeriods(reports: readonly FaultReport[], run: ExplainedRun): CatalogueText {
+  if (reports.length > namedMax.faults) return faultList(reports, run)
+  return textList(
+    reports.map((report) => {
+      const name = faultTitle([report], faultRoles(run.experiment, run.events, report))
+      const [from, until] = [secondsAt(report.fromUs), secondsAt(report.untilUs ?? 0)]
+      const isOpen = (report.untilUs ?? Infinity) >= 1_000_000 * run.experiment.durationSeconds
+      const end = isOpen ? 'open' : until === from ? 'instant' : 'closed'
+      return textFor('why.inForce.fault', { fault: textFor('fault.the', { name }), from, until, end })
     }),
-  ]
+  )
+}
+
+/** The heals, restarts and interventions with which the period began. */
+function otherMoves({ moves, fromUs }: HarmedPeriod, leads: boolean): CatalogueText[] {
+  const others = moves.filter(({ fault }) => fault === undefined)
+  const values = { place: leads ? 'lead' : 'other', time: secondsAt(fromUs) }
+  return others.length === 0 ? [] : [textFor('why.after', { ...values, moves: movesText(others) })]
+}
+
+function otherPeriods(periods: readonly HarmedPeriod[], worst: HarmedPeriod): CatalogueText[] {
+  const others = periods.filter((period) => period !== worst)
+  if (others.length > namedMax.periods) return [textFor('why.otherPeriods', { count: others.length })]
+  return others.map(({ number, fromUs, moves }) =>
+    number === 0
+      ? textFor('why.otherPeriod.start')
+      : textFor('why.after', { place: 'also', time: secondsAt(fromUs), moves: movesText(moves) }),
+  )
+}
+
+/** The messages that a crash takes with it are left out. */
+function movesText(all: MoveGroup['moves']): CatalogueText {
+  const hasCrash = all.some(({ fault }) => fault?.kind === 'crash')
+  const moves = all.filter(({ isOnMessage }) => !(hasCrash && isOnMessage))
+  const names = moves.slice(0, namedMax.moves).map(({ name }) => name())
+  const count = moves.length - names.length
+  return [...names, ...(count > 0 ? [textFor('steps.name.more', { count })] : [])].reduce((first, second) =>
+    textFor('story.list', { first, second }),
+  )
+}
+
+function secondsAt(timeUs: number): string {
+  return (timeUs / 1_000_000).toFixed(1)
 }

@@ -1,9 +1,6 @@
 /** Answers "Why?" about the data or, if that was not damaged, about the service: first the mechanism, then the faults. */
-import { leadingNotes } from './quotations.ts'
-import { blockedSources } from '../../model/results/wait-chain.ts'
-import { chainText } from '../wait-text.ts'
 import { lostParts, timeByReason } from '../../measure/account/lost-parts.ts'
-import { dataSuspects, mainDisruption } from '../../measure/disruption/suspects.ts'
+import { dataSuspects } from '../../measure/disruption/suspects.ts'
 import type { Measures } from '../../measure/measures.ts'
 import { outsideChanges } from '../../model/fault.ts'
 import { inferredBlame, type DataRemainder } from '../../model/results/blame.ts'
@@ -22,7 +19,7 @@ import {
 import { damageRules, withMissedWrite } from './data-mechanism.ts'
 import { besideTwin, moveFacts, rerunRules, ruleFacts, settingFacts } from './harm-facts.ts'
 import { switchedOff } from './moves-in-force.ts'
-import type { DataAnswer, Mechanism, Result, ServiceAnswer, StatedWait, WhyAnswer } from './result.ts'
+import type { DataAnswer, Mechanism, Result, ServiceAnswer, WhyAnswer } from './result.ts'
 import { firstStatement, type Chosen } from './rule.ts'
 import { forgivenWait } from './service-answer.ts'
 import { serviceWhy, type ExplainedRun } from './service-why.ts'
@@ -109,37 +106,8 @@ function dataExplanation(run: MeasuredRun, data: DataAnswer, untilUs: number): E
 }
 
 function serviceExplanation(run: ExplainedRun, service: ServiceAnswer): Explanation {
-  const { sentences, hasMechanism, blamed } = serviceWhy(run, service)
-  const { cause = 'unexplained', affects } = mainDisruption(run.measures) ?? {}
-  const found = blamed.bug ?? blamed.observed
-  const wait = statedWait(run.measures)
-  const isFenced = leadingNotes(run.measures)[0]?.note === 'fenced'
-  const stated = isFenced ? 'fencedRequests' : cause === 'unexplained' || cause === 'recovery' ? null : cause
-  const ofClients =
-    affects !== 'clients'
-      ? null
-      : cause === 'partition'
-        ? 'stranded-clients'
-        : run.experiment.workload.targeting === 'home'
-          ? 'pinned-clients'
-          : null
-  return {
-    ...answerOf(null, { ...blamed.statement, sentences }),
-    hasMechanism,
-    rule: found?.rule ?? ofClients ?? (wait && 'wait'),
-    cause: found?.statement.cause ?? stated,
-    wait,
-  }
-}
-
-/** The run's largest wait, if its example lies in the worst period. */
-function statedWait({ largestWait, worst }: Measures): StatedWait | null {
-  if (largestWait === undefined || largestWait.atUs < worst!.fromUs || largestWait.atUs > worst!.untilUs)
-    return null
-  const { chain, ...example } = largestWait
-  const { kind, rule } = chain.at(-1)!
-  const sources = blockedSources(chain).map(({ node, obstacle }) => ({ node, obstacle }))
-  return { node: chain[0]!.node, text: chainText(chain), sources, kind, rule, ...example }
+  const { rule, cause, wait, hasMechanism, ...statement } = serviceWhy(run, service)
+  return { ...answerOf(null, statement), rule, cause, wait, hasMechanism }
 }
 
 function survivalExplanation(run: MeasuredRun): Explanation {

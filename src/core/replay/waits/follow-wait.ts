@@ -88,7 +88,9 @@ export function followWait(attempts: Attempts, evidence: Evidence): WaitChain | 
     const obstacle = log.whyUnreachable(request.client, wait.refersTo)
     if (obstacle === null) continue
     const sources = [{ node: wait.refersTo, obstacle }, ...unreachableAlternatives({ node, wait }, log)]
-    return [{ ...stepOf(node, wait, sources), ...(timesOut({ node, wait }, log) && { timesOut: true }) }]
+    return [
+      { ...stepOf({ node, wait }, sources, log), ...(timesOut({ node, wait }, log) && { timesOut: true }) },
+    ]
   }
   return clientChain(attempts, lastAsked, evidence)
 }
@@ -139,7 +141,7 @@ function chainFrom(
   visited: Set<string>,
   stepsLeft: number,
 ): WaitChain {
-  const { node, wait } = stated
+  const { wait } = stated
   visited.add(waitKey(wait))
   const sources = sourcesOf(stated, evidence)
   const unreachable = sources
@@ -162,7 +164,10 @@ function chainFrom(
     if (source.kind === 'node' && withObstacle.includes(source.node)) continue
     const next = visitSource(stated, source, evidence, visited)
     if (next === null) continue
-    const chain = [stepOf(node, wait, withoutObstacles), ...chainFrom(next, evidence, visited, stepsLeft - 1)]
+    const chain = [
+      stepOf(stated, withoutObstacles, evidence.log),
+      ...chainFrom(next, evidence, visited, stepsLeft - 1),
+    ]
     if (blockedSources(chain).some(({ isSpare }) => isSpare !== true)) return chain
     if (next.wait.refersTo === undefined) firstWithoutObstacle ??= chain
   }
@@ -205,9 +210,9 @@ function lastStep(
       ? log.whyUnreachable(node, timeoutAt)
       : null
   const step = stepOf(
-    node,
-    wait,
+    stated,
     timeoutObstacle === null ? marked : [...marked, { node: timeoutAt, obstacle: timeoutObstacle }],
+    log,
   )
   if (needed.length > 0) return timesOut(stated, log) ? { ...step, timesOut: true } : step
   const stopped = peersOf(wait).filter((awaited) =>
@@ -259,12 +264,11 @@ function peersOf({ sources }: Wait): Awaited[] {
   return sources.filter((source) => source.kind === 'node')
 }
 
-function stepOf(
-  node: NodeId,
-  { kind, text, count, rule, reason }: Wait,
-  sources: readonly ChainSource[],
-): ChainStep {
-  return { node, kind, text, count, rule, reason, sources }
+function stepOf({ node, wait }: StatedWait, sources: readonly ChainSource[], log: ObstacleLog): ChainStep {
+  const { kind, text, count, rule, reason, refersTo } = wait
+  const leader = peersOf(wait).find((peer) => peer.node === refersTo && peer.messages.length > 0)
+  const heardUs = leader && log.lastHeardUs(leader.node, node)
+  return { node, kind, text, count, rule, reason, sources, ...(heardUs !== undefined && { heardUs }) }
 }
 
 /** The wait's sources with their obstacles, one for each node. */

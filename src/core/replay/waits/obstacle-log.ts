@@ -137,6 +137,11 @@ export class ObstacleLog {
     return wasDropped(back, isAnswer) || (mayLackQuestion && (isForgotten || wasDropped(there, isQuestion)))
   }
 
+  /** When the last message from `from` reached `to`, if the log has seen one. */
+  lastHeardUs(from: NodeId, to: NodeId): number | undefined {
+    return this.#link(from, to).lastDelivery?.atUs
+  }
+
   /** Whether a message that may be the question or its answer is in flight. */
   isUnderWay(asker: Address, awaited: Awaited): boolean {
     return (

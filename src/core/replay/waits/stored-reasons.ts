@@ -123,6 +123,7 @@ function examplesOf(late: readonly LateRequest[], context: ProfileContext): Wait
         reason,
         clientUs: totalClientUs(group),
         client: request.client,
+        seq: request.seq,
         atUs,
         chain,
         ...(refusal !== null && { refusal }),

@@ -14,7 +14,6 @@ import { changesState } from '../../measure/disruption/cluster-states.ts'
 import { CurrentCluster, type Hindsight } from '../../measure/disruption/current-cluster.ts'
 import type { SystemModel } from '../../measure/disruption/system-model.ts'
 import type { ClientId } from '../../model/identity.ts'
-import type { WaitChain } from '../../model/results/wait-chain.ts'
 import type { RequestSubject } from '../../model/wait.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import type { Replayer } from '../replayer.ts'
@@ -34,8 +33,6 @@ export interface ProfileOptions extends Hindsight {
 /** The reason for which a request was waiting at one instant. */
 interface PointSample extends ReasonedWait {
   readonly atUs: number
-  /** The chain of waits from the node that the client has asked. `chain`, which gives the reason, may begin elsewhere. */
-  readonly ownChain: WaitChain | null
 }
 
 /** A sample with its part of the request's duration. */
@@ -156,7 +153,7 @@ export class WaitProfile {
       nowUs: atUs,
       isQuorumKnown: this.#options.isQuorumKnownAt(atUs),
     })
-    taken.push({ ...wait, ownChain, atUs })
+    taken.push({ ...wait, atUs })
   }
 
   #onInvoked({ client, timeUs }: EventOf<'invoked'>): void {

@@ -81,7 +81,10 @@ export function reasonAt(traced: TracedRequest, ownChain: WaitChain | null, mome
     )
     if (refusal !== undefined) return refusal
     // A node that counts answers says most, and one that only refers to another least.
-    const waits = waitsAt(quorum.entries).sort((a, b) => rankOf(a.chain!) - rankOf(b.chain!))
+    // No node could serve, so a chain that ends at the wrong node, such as a removed leader, has its first node's reason.
+    const waits = waitsAt(quorum.entries)
+      .map((wait) => (wait.reason === 'client' ? { ...wait, reason: wait.chain![0]!.reason! } : wait))
+      .sort((a, b) => rankOf(a.chain!) - rankOf(b.chain!))
     const first = leaderlessOrder.map((reason) => waits.find((wait) => wait.reason === reason)).find(Boolean)
     // A Byzantine leader keeps the others busy, until their timeouts remove it.
     const isMisled = service.unmet === null && waits.length > 0

@@ -14,8 +14,9 @@ import type { Span } from '../../measure/availability/spans.ts'
 import type { FaultAction } from '../../model/fault.ts'
 import { dataAnswer } from '../../narrative/result/data-answer.ts'
 import { harmedPeriods } from '../../narrative/result/harmed-periods.ts'
-import { periodSentence } from '../../narrative/result/period-sentence.ts'
+import { periodSentences } from '../../narrative/result/period-sentence.ts'
 import { moveGroups, type PeriodMove } from '../../narrative/period-moves.ts'
+import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { clusterFacts } from './period-cluster.ts'
 import { countDamage, damageOf, type CheckedRequests, type PeriodData } from './period-data.ts'
@@ -113,17 +114,19 @@ export function worstFirst<S extends Pick<RunPeriod, 'requests' | 'data'> & Part
   return periods.toReversed().sort((a, b) => harmOf(b) - harmOf(a))
 }
 
-/** By the period's number. A period that only continues the harm of the one before refers to the first with that sentence. */
+/** By the period's number. A period that has the same facts as the one before refers to the first with those. */
 function reasonsOf(run: DividedRun, endUs: number): Map<number, CatalogueText[]> {
   const reasons = new Map<number, CatalogueText[]>()
+  const recorded = { ...run, info: protocolInfoOf(run.experiment) }
   let first = { number: 0, lead: '' }
   for (const period of run.measures.lostTime === undefined ? [] : harmedPeriods(run, endUs)) {
-    const { lead, sequel, evidence, origin } = periodSentence(period, run)
-    const isSame = lead !== null && origin <= first.number && first.lead === JSON.stringify(lead)
-    if (!isSame) first = { number: period.number, lead: JSON.stringify(lead) }
+    const { facts, quoted } = periodSentences(period, recorded)
+    const lead = JSON.stringify(facts)
+    const isSame = facts.length > 0 && reasons.has(period.number - 1) && first.lead === lead
+    if (!isSame) first = { number: period.number, lead }
     const texts = isSame
       ? [textFor('steps.reason.same', { number: first.number })]
-      : [lead ?? [], sequel, evidence].flat()
+      : [...facts.map(({ text }) => text), ...quoted]
     reasons.set(
       period.number,
       texts.map((text) => textFor('why.sentence', { text })),

@@ -1,0 +1,183 @@
+/** The sentences of a run's periods: in runs whose story is known, and against the trace under random faults. */
+import { readFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import { resultText } from '../../src/core/narrative/result/result-text.ts'
+import { resultOf } from '../../src/core/narrative/run-summary.ts'
+import { summaryEvents } from '../../src/core/narrative/summary-events.ts'
+import { protocolInfoOf } from '../../src/core/protocol/protocol-info-of.ts'
+import { periodsOf } from '../../src/core/report/periods/run-periods.ts'
+import { formatText } from '../../src/core/text/format.ts'
+import { historyOf } from '../../src/core/trace/history.ts'
+import { validExperiment } from '../../src/host/experiments/experiment-text.ts'
+import { breadth } from '../soak.ts'
+import { unformattedIn } from '../unit/report/every-view.ts'
+import { checkText } from './statements/answer-checks.ts'
+import { lostService } from './statements/mechanism-checks.ts'
+import type { Expect } from './statements/observed-run.ts'
+import { randomExperiment } from './statements/random-experiment.ts'
+import { checkQuotedWaits } from './statements/wait-checks.ts'
+import { profiled, type Profiled } from './waits/lost-time-laws.ts'
+
+/** What is said about a run, and those of its periods' sentences that the trace does not bear out. */
+function told({ run, ...checked }: Profiled) {
+  const events = summaryEvents(protocolInfoOf(checked.experiment), run.trace)
+  const durationUs = run.trace.at(-1)!.timeUs
+  const untrue: unknown[] = []
+  const check: Expect = (holds, kind, detail) => {
+    if (!holds) untrue.push({ kind, detail })
+  }
+  const periods = periodsOf({ ...checked, events, history: historyOf(run.trace), durationUs }).map(
+    (period) => {
+      const sentences = period.reason.map((text) => formatText(text, 'en', { fullStop: true }))
+      const known = lostService(run, checked.measures, [period])
+      for (const text of checkQuotedWaits(run, checked.measures, sentences, check))
+        if (!text.endsWith('still holds.')) checkText(text, known, 'period', check)
+      return sentences.join(' ').replaceAll(/\s/g, ' ')
+    },
+  )
+  const result = resultOf({ ...checked, narratedEvents: events, endUs: durationUs })
+  const { why, lostTime } = resultText(result, 'en')
+  const chinese = resultText(result, 'zh-CN').why.text
+  return { periods, untrue, why: { ...why, text: why.text.replaceAll(/\s/g, ' ') }, lostTime, chinese }
+}
+
+interface File {
+  readonly faults: readonly object[]
+  readonly config: object
+}
+
+async function story(name: string, change: (file: File) => object = () => ({})) {
+  const file = JSON.parse(
+    readFileSync(new URL(`../inputs/why/${name}.json`, import.meta.url), 'utf8'),
+  ) as File
+  const found = told(await profiled(validExperiment({ ...file, ...change(file) })))
+  expect(found.untrue).toEqual([])
+  expect(unformattedIn(found.chinese)).toEqual([])
+  expect(found.chinese).not.toMatch(/[a-z]{4} [a-z]{2}/)
+  return found
+}
+
+const withLastFault =
+  (fault: object) =>
+  ({ faults }: File) => ({ faults: [...faults.slice(0, -1), fault] })
+
+describe('a reason chooses no sentence', () => {
+  test('a slow disk beside two crashes is named, with every fault in force', async () => {
+    const { why } = await story('slow-disk')
+    expect(why.text).toMatch(
+      /^Requests depended on the slow disk of (n\d)\. In force: the crash of n\d from 2\.0 s on, the crash of n\d from 3\.1 s on and the slow disk of \1 from 4\.6 to 7\.4 s\./,
+    )
+    expect(why).toMatchObject({ rule: 'wait', cause: 'slow-disk' })
+    expect(why.text).not.toMatch(/messages|links/)
+  })
+
+  test('slow links in its place are named instead', async () => {
+    const delay = { kind: 'delay', links: 'follower', meanMs: 300, atMs: 4_600, untilMs: 7_400 }
+    const { why } = await story('slow-disk', withLastFault(delay))
+    expect(why.text).toContain('are delayed')
+    expect(why.text).not.toContain('disk')
+  })
+
+  test('the time after a leader’s removal is not the clients’', async () => {
+    const { why, lostTime } = await story('removed-leader')
+    expect(why.text).toMatch(/the order to remove (n\d) \(leader\) at 2\.4 s.* \1 is not a member/)
+    expect(why.text).not.toContain('could serve')
+    expect(lostTime[0]!.reason).toBe('timeout')
+  })
+
+  test('a removed follower costs no timeout', async () => {
+    const removal = { kind: 'remove-member', target: 'follower', atMs: 2_400 }
+    const { lostTime } = await story('removed-leader', withLastFault(removal))
+    expect(lostTime.map(({ reason }) => reason)).not.toContain('timeout')
+  })
+
+  test('a leader whose transfer stalls still leads, and the older delay is named too', async () => {
+    const { why } = await story('stalled-transfer')
+    expect(why.text).toMatch(/delay on n1↔n2 from 1\.5 to 6\.0 s .* n1 takes no writes while it transfers/)
+    expect(why.text).not.toMatch(/without a leader|took over|stepped down/)
+    expect(why).toMatchObject({ rule: 'wait', cause: null, wait: { kind: 'raft.transfer' } })
+  })
+
+  test('a leader that crashes instead is replaced', async () => {
+    const { why } = await story('stalled-transfer', () => ({
+      faults: [{ kind: 'crash', target: 'n1', atMs: 3_000 }],
+    }))
+    expect(why.text).toMatch(/^The leader n1 crashed, and n\d took over [\d.]+ s later\./)
+    expect(why).toMatchObject({ rule: 'failover', cause: 'failover' })
+  })
+
+  test('a coordinator that distrusts a node says so, and lacks it only while it is cut off', async () => {
+    const { periods } = await story('nobody-catches-up')
+    expect(periods[3]).toMatch(/^Requests needed the participant n3, which was unreachable/)
+    expect(periods[4]).toMatch(/^At [\d.]+ s: n1 rejects transactions that need n3 [^.:]*\.$/)
+  })
+})
+
+describe('what the leaders did', () => {
+  test('a duel is counted, and the clients are not blamed', async () => {
+    const { why } = await story('leader-duel')
+    expect(why.text).toMatch(/^The lead changed \d\d times between n1 and n3\. Rival proposers preempted/)
+  })
+
+  test('one failover is no duel', async () => {
+    const { why } = await story('leader-duel', withLastFault({ kind: 'crash', target: 'n1', atMs: 2_000 }))
+    expect(why.text).toMatch(/^The leader n1 crashed/)
+    expect(why.text).not.toMatch(/changed|preempted|stepped down/)
+  })
+
+  const silenceIn = (text: string): number => {
+    const [, at, heard] = /At ([\d.]+) s: .* last heard from it at ([\d.]+) s/.exec(text)!
+    return Number(at) - Number(heard)
+  }
+
+  test('the followers of a deaf leader still hear from it', async () => {
+    const { why } = await story('deaf-leader')
+    expect(why.text).toMatch(/^The leader n\d was cut off one way, and no other node took over/)
+    expect(why.text).not.toContain('timeout')
+    expect(silenceIn(why.text)).toBeLessThan(0.1)
+  })
+
+  test('those of a crashed leader do not', async () => {
+    const crash = { kind: 'crash', target: 'leader', atMs: 2_000 }
+    const { why } = await story('deaf-leader', () => ({
+      config: { electionTimeoutMs: 1_000 },
+      faults: [crash],
+    }))
+    expect(silenceIn(why.text)).toBeGreaterThan(0.2)
+  })
+
+  test('with check-quorum, a deaf leader steps down, and says why', async () => {
+    const { why } = await story('deaf-leader', () => ({ config: { checkQuorum: true } }))
+    expect(why.text).toMatch(/n\d stepped down because no quorum responded/)
+  })
+
+  test('a follower that hears no heartbeat deposes its leader twice', async () => {
+    expect((await story('deposed-twice')).why.text).toMatch(
+      /^n1 stepped down twice after n3 began a higher term/,
+    )
+  })
+
+  test('with pre-vote and check-quorum, it deposes nobody', async () => {
+    const { periods } = await story('deposed-twice', () => ({ config: { preVote: true, checkQuorum: true } }))
+    expect(periods.join('')).toBe('')
+  })
+
+  test('a short election does not stand for a long wait, but a failover is stated', async () => {
+    const { periods } = await story('late-shard-leader')
+    expect(periods[5]).toMatch(/^At [\d.]+ s: n1 needs the vote of shard s1/)
+    expect(periods[3]).toMatch(/^The leader n4 crashed, and n6 took over/)
+  })
+
+  test('a light recording has the counts, and no wait', async () => {
+    const { why } = await story('leader-duel', () => ({ recording: 'light' }))
+    expect(why.text).toMatch(/The lead changed \d\d times between n1 and n3/)
+    expect(why.wait).toBeNull()
+  })
+})
+
+test.each(Array.from({ length: breadth(15, 1_000) }, (_, i) => 500_000 + i))(
+  'every node, count and time in the periods of random experiment %i is found in its trace',
+  async (seed) => {
+    expect(told(await profiled(randomExperiment(seed))).untrue).toEqual([])
+  },
+)
