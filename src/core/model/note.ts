@@ -133,6 +133,13 @@ export function isFragmentNote(note: Note): note is FragmentNote {
   return note.kind === 'corrupt' || note.kind === 'rebuilt' || note.kind === 'unrecoverable'
 }
 
+/** The notes with which a node gives up the end of its log: Raft's, and primary-backup's. */
+export const discardNotes: readonly string[] = ['truncated', 'discarded']
+
+export function isDiscardNote(note: Note): boolean {
+  return discardNotes.includes(note.kind)
+}
+
 export function isRepairNote(note: Note): note is RepairNote {
   return note.kind === 'repairing' || note.kind === 'whole'
 }

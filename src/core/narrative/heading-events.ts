@@ -1,6 +1,12 @@
 /** Selects the events that the Cluster view's heading may state. */
 import { isOwnRequest, isWorkloadChange } from '../model/intervention.ts'
-import { isBlockedNote, isCommandRejectedNote, isRepairNote, isRoleNote } from '../model/note.ts'
+import {
+  isBlockedNote,
+  isCommandRejectedNote,
+  isDiscardNote,
+  isRepairNote,
+  isRoleNote,
+} from '../model/note.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
 
@@ -81,8 +87,11 @@ export function causeOfStepDown(
 
 /** Whether the event's text describes a state that lasts until it is superseded, as opposed to an instant. */
 export function describesState(event: TraceEvent): boolean {
-  if (event.kind === 'noted')
-    return event.note.kind !== 'whole' && !isCommandRejectedNote(event.note) && subjectOf(event) !== null
+  if (event.kind === 'noted') {
+    const { note } = event
+    const isInstant = note.kind === 'whole' || isCommandRejectedNote(note) || isDiscardNote(note)
+    return !isInstant && subjectOf(event) !== null
+  }
   return event.kind === 'crashed' || event.kind === 'paused' || event.kind === 'refused'
 }
 
@@ -117,6 +126,7 @@ function subjectOf(event: TraceEvent): string | null {
       // A refusal takes the place of the move that it answers.
       if (isCommandRejectedNote(event.note)) return 'intervention'
       if (isBlockedNote(event.note)) return `doubt ${event.node} ${event.note.about}`
+      if (isDiscardNote(event.note)) return `log ${event.node}`
       return isRepairNote(event.note) ? `disk ${event.node}` : null
     default:
       return null

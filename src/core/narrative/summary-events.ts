@@ -1,4 +1,5 @@
 /** Filters a trace down to the events that a summary reads. */
+import { discardNotes } from '../model/note.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
 import { laneOf } from '../trace/lane.ts'
@@ -18,7 +19,11 @@ export function summaryEvents(info: ProtocolInfo, trace: Iterable<TraceEvent>): 
 
 /** The filter of `summaryEvents` as a stateful predicate, to be called once for each event, in order. */
 export function summaryFilter(info: ProtocolInfo): (event: TraceEvent) => boolean {
-  const counted = new Set(['quorumLost', ...sourcesFor(info).flatMap(({ notes }) => notes ?? [])])
+  const counted = new Set([
+    'quorumLost',
+    ...discardNotes,
+    ...sourcesFor(info).flatMap(({ notes }) => notes ?? []),
+  ])
   const seen = new Set<string>()
   const isNeeded = (event: TraceEvent): boolean =>
     event.kind === 'noted' &&

@@ -6,7 +6,7 @@ import { unreachable } from '../base/unreachable.ts'
 import type { Reason } from '../model/display/guide.ts'
 import { operationText } from '../model/display/operation-text.ts'
 import { isClient, isOwnClient } from '../model/identity.ts'
-import { isRoleNote } from '../model/note.ts'
+import { isDiscardNote, isRoleNote } from '../model/note.ts'
 import { isReadOnly } from '../model/operation.ts'
 import { textFor, verbatim, type CatalogueText } from '../text/catalogue-text.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
@@ -142,9 +142,10 @@ export class Lister {
     const { event, step, template, text } = item
     const isRole = event.kind === 'noted' && isRoleNote(event.note)
     const isRedundant = this.#unusualSteps.has(step) || (isRole && step.notes.length > 1)
-    if (isRedundant || this.#options.routine?.has(template)) return
+    const discards = event.kind === 'noted' && isDiscardNote(event.note)
+    if ((isRedundant && !discards) || this.#options.routine?.has(template)) return
     const noteWeight = isRole ? weights.minor : weights.narrated
-    const weight = step.beginsToLead ? weights.newLeader : noteWeight
+    const weight = step.beginsToLead || discards ? weights.newLeader : noteWeight
     this.rows.mergeEvent(item, { kind: 'event', text, weight }, rowsMax.event)
   }
 

@@ -14,6 +14,7 @@ import { isOwn, type Item, type Step } from './items.ts'
 export const weights = {
   move: 12,
   ownAnswer: 10,
+  /** Also a discarded log entry. */
   newLeader: 9,
   /** An event or a note that the list of events has too. */
   narrated: 7,

@@ -42,7 +42,9 @@ export function harmedPeriods(run: RunWithMoves, runEndUs: number): HarmedPeriod
     )
   const worstPeriod = worstOf(harmed) ?? worstOf(periods)
   const listed = new Set([...harmed, worstPeriod])
-  return periods.flatMap((period) => (listed.has(period) ? { ...period, isWorst: period === worstPeriod } : []))
+  return periods.flatMap((period) =>
+    listed.has(period) ? { ...period, isWorst: period === worstPeriod } : [],
+  )
 }
 
 function timeWithin(parts: readonly LostPart[], span: Span): number {

@@ -13,6 +13,8 @@ import { seconds } from '../../narrative/result/service-answer.ts'
 import { instantUs } from '../../narrative/period-moves.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import { isDiscardNote } from '../../model/note.ts'
+import type { EventOf } from '../../trace/event.ts'
 import { nodeStates } from '../result/node-states.ts'
 import { clientList } from '../../narrative/own-client-name.ts'
 import type { RequestedRun } from './period-requests.ts'
@@ -42,6 +44,7 @@ export function clusterFacts(run: RequestedRun, periods: readonly Span[]): Catal
   // Of the nodes' states, only `inDoubt` is read here, so it does not matter whether one leader deposes another.
   const hasOneLeader = false
   const states = nodeStates(nodeIdsOf(experiment), events, hasOneLeader, deadlineUs)
+  const discards = events.filter((event) => event.kind === 'noted').filter(({ note }) => isDiscardNote(note))
   const outages = measures.outages.map((outage): PeriodOutage => ({
     ...outage,
     name: couldServeIn(outage, measures.quorum) ? 'noSuccess' : 'outage',
@@ -51,6 +54,7 @@ export function clusterFacts(run: RequestedRun, periods: readonly Span[]): Catal
     const timed = [...lacks.flatMap((lack) => lackIn(period, lack, run)), ...lastLeaderIn(period, takeovers)]
     return [
       ...timed.sort((a, b) => a.atUs - b.atUs).map(({ text }) => text),
+      ...discardsIn(period, discards, run),
       ...inDoubtAtEndOf(period, states),
       ...earlierOutageIn(period, outages),
       ...outagesBeginningIn(period, outages, endUs),
@@ -82,6 +86,13 @@ function lastLeaderIn(period: Span, takeovers: ReturnType<typeof takeoversOf>): 
   return [
     { atUs: last.timeUs, text: textFor('steps.cluster.leads', { node: last.node, count: inPeriod.length }) },
   ]
+}
+
+/** The first discard in its node's own words, and the number of the others. */
+function discardsIn(period: Span, all: readonly EventOf<'noted'>[], run: RequestedRun): CatalogueText[] {
+  const [first, ...others] = all.filter(({ timeUs }) => period.fromUs <= timeUs && timeUs < period.untilUs)
+  const text = first && protocolInfoOf(run.experiment).explain(first.note, first.node)
+  return text ? [textFor('why.said.item', { text, others: others.length })] : []
 }
 
 function inDoubtAtEndOf(period: Span, states: ReturnType<typeof nodeStates>): CatalogueText[] {

@@ -25,6 +25,11 @@ export function fateText(
   const found = storedFateOf(write, run.measures)
   const isDecided = found?.fate === 'committed' || found?.fate === 'discarded'
   if (write.outcome === 'ok' && !(isDecided && found.atUs <= endUs)) return textFor('steps.fate.acknowledged')
+  // A committed compare-and-set changes nothing unless its comparison matches, which only its answer shows.
+  if (found?.fate === 'committed' && write.operation.f === 'cas') {
+    const result = write.outcome === 'ok' ? JSON.stringify(write.value) : 'unknown'
+    return textFor('steps.fate.compared', { fate: filesText(found, endUs), result })
+  }
   if (found !== undefined && found.fate !== 'stored') return filesText(found, endUs)
   const read = firstReadOf(write, run.history)
   if (read !== undefined) {
