@@ -211,7 +211,7 @@ describe('blame by re-running', () => {
         1,
       )
     expect(why).toMatchObject({ state: 'one', faults: ['f2'] })
-    expect(why.text).toContain('Clients also lost time after the move at')
+    expect(why.text).toContain('Clients also lost time between')
   })
 
   it('names only acceptors as missing from their quorum', async () => {

@@ -67,7 +67,7 @@ describe('without re-runs, the faults of the worst period are named, and no caus
   test('of two outages, the longer is explained, and the move of the other is named', async () => {
     const why = await whyOf(commit, [crash('n2', 1000, 1800), crash('n1', 3000, 4600)])
     expect(why).toMatch(
-      / In force: the crash of n1[^.]* from 3\.0 to 4\.6\ss\..* also lost time after the move at 1\.0\ss \(crash of n2/,
+      / In force: the crash of n1[^.]* from 3\.0 to 4\.6\ss\..* also lost time between 1\.0 and 1\.8\ss \(crash of n2/,
     )
     expect(why).not.toMatch(/Caused|the crash of n2/)
   })

@@ -35,12 +35,12 @@ export function harmedPeriods(run: RunWithMoves, runEndUs: number): HarmedPeriod
     const requests = [...groupBy(waitsIn[number]!, ({ miss }) => miss).values()]
     return requests.some((parts) => Math.round(timeWithin(parts, measured)) >= 1000 * deadlineMs)
   })
-  const worstOf = (candidates: typeof periods) =>
+  const worstOf = (candidates: typeof periods, partsIn: readonly LostPart[][]) =>
     greatest(
       candidates.filter((period) => overlapUs(period, worst) > 0),
-      (period) => timeWithin(lossesIn[period.number]!, common(period, worst)),
+      (period) => timeWithin(partsIn[period.number]!, common(period, worst)),
     )
-  const worstPeriod = worstOf(harmed) ?? worstOf(periods)
+  const worstPeriod = worstOf(harmed, lossesIn) ?? worstOf(periods, waitsIn)
   const listed = new Set([...harmed, worstPeriod])
   return periods.flatMap((period) =>
     listed.has(period) ? { ...period, isWorst: period === worstPeriod } : [],

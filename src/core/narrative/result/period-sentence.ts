@@ -22,12 +22,17 @@ export interface PeriodSentences {
 
 type Example = Situation & Pick<StatedWait, 'client' | 'seq' | 'share'> & { readonly refusal?: string }
 
+/** A wait with more kinds of obstacle takes three lines, and is left out. */
+const obstacleKindsMax = 2
+
 export function periodSentences(period: Span, run: RecordedRun): PeriodSentences {
   const examples = examplesIn(period, run.measures)
   const situations =
     run.measures.lostTime && examples.length > 0 ? examples : disruptedIn(period, run.measures)
   const lack = situations[0] && lackFact(situations[0], run)
-  const longest = examples.find(({ chain, refusal }) => chain !== null || refusal !== undefined)
+  const stated = examples.find(({ chain, refusal }) => chain !== null || refusal !== undefined)
+  const obstacles = stated?.chain ? blockedSources(stated.chain).map(({ obstacle }) => obstacle) : []
+  const longest = new Set(obstacles).size > obstacleKindsMax ? undefined : stated
   return {
     facts: [...(lack ? [lack] : []), ...leaderFacts(period, situations, run)],
     wait: longest?.chain ? statedWait(longest, longest.chain) : null,

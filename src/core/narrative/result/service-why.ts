@@ -23,7 +23,7 @@ export type ExplainedRun = MeasuredRun & Pick<RunWithMoves, 'events'>
 export type ServiceWhy = BlameStatement & Pick<WhyAnswer, 'rule' | 'cause' | 'wait' | 'hasMechanism'>
 
 /** More faults, moves or other periods than this are counted. */
-const namedMax = { faults: 5, moves: 3, periods: 2 }
+const namedMax = { faults: 5, moves: 3, periods: 1 }
 
 export function serviceWhy(run: ExplainedRun, service: ServiceAnswer): ServiceWhy {
   const worst = run.measures.worst!
@@ -102,11 +102,12 @@ function otherMoves({ moves, fromUs }: HarmedPeriod, leads: boolean): CatalogueT
 function otherPeriods(periods: readonly HarmedPeriod[], worst: HarmedPeriod): CatalogueText[] {
   const others = periods.filter((period) => period !== worst)
   if (others.length > namedMax.periods) return [textFor('why.otherPeriods', { count: others.length })]
-  return others.map(({ number, fromUs, moves }) =>
-    number === 0
+  return others.map(({ number, fromUs, untilUs, moves }) => {
+    const times = { from: secondsAt(fromUs), until: secondsAt(untilUs) }
+    return number === 0
       ? textFor('why.otherPeriod.start')
-      : textFor('why.after', { place: 'also', time: secondsAt(fromUs), moves: movesText(moves) }),
-  )
+      : textFor('why.otherPeriod', { ...times, moves: movesText(moves) })
+  })
 }
 
 /** The messages that a crash takes with it are left out. */
