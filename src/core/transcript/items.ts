@@ -9,7 +9,7 @@ import type { Reason } from '../model/display/guide.ts'
 import { purposeOf } from '../model/display/purpose.ts'
 import type { Response } from '../model/envelope.ts'
 import { isClient, isOwnClient, type Address } from '../model/identity.ts'
-import { isRoleNote } from '../model/note.ts'
+import { isDiscardNote, isRoleNote } from '../model/note.ts'
 import type { Operation } from '../model/operation.ts'
 import { reasonOf } from '../protocol/_parts/commentary.ts'
 import type { Protocol, ProtocolInfo } from '../protocol/contract.ts'
@@ -46,6 +46,8 @@ export interface Step {
   /** It is the node's first start, at which all nodes say the same. */
   isFirst?: boolean
   beginsToLead?: boolean
+  /** It gives up entries of its log. */
+  discards?: boolean
   changesRole?: boolean
   /** It writes or sends. */
   acts?: boolean
@@ -236,6 +238,7 @@ export class ItemCollector {
       step.changesRole = true
       step.beginsToLead = event.note.leads
     }
+    step.discards ||= isDiscardNote(event.note)
     if (text === undefined) return
     step.notes.push(text.key)
     this.all.push({ kind: 'note', event, step, template: text.key, text })

@@ -142,7 +142,9 @@ export class Lister {
     const { event, step, template, text } = item
     const isRole = event.kind === 'noted' && isRoleNote(event.note)
     const isRedundant = this.#unusualSteps.has(step) || (isRole && step.notes.length > 1)
-    const discards = event.kind === 'noted' && isDiscardNote(event.note)
+    // A node that had a choice has given the discard as its reason.
+    const discards =
+      event.kind === 'noted' && isDiscardNote(event.note) && !step.reasons.some((one) => this.#isChoice(one))
     if ((isRedundant && !discards) || this.#options.routine?.has(template)) return
     const noteWeight = isRole ? weights.minor : weights.narrated
     const weight = step.beginsToLead || discards ? weights.newLeader : noteWeight

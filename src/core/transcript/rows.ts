@@ -61,7 +61,7 @@ function rowOf(row: OpenRow, weight: number, { paused, waiting }: RowOptions): T
   const to = [...new Set(marks.map((mark) => mark.to))].sort(byName)
   const missed = to.filter((node) => marks.every((mark) => mark.to !== node || isLost(mark)))
   const isWaiting = content.kind !== 'move' && isOfRequest(first.step.exchange, waiting)
-  const isNewLeader = content.kind !== 'message' && first.step.beginsToLead === true
+  const isMilestone = content.kind !== 'message' && (first.step.beginsToLead === true || first.step.discards === true)
   return {
     ...content,
     seq: first.event.seq,
@@ -73,7 +73,7 @@ function rowOf(row: OpenRow, weight: number, { paused, waiting }: RowOptions): T
     marks: marks.slice(0, marksMax),
     isOwn: isOwn(first),
     ...(isWaiting && { isWaiting }),
-    ...(isNewLeader && { isNewLeader }),
+    ...(isMilestone && { isMilestone }),
     repeats,
     weight: content.kind === 'message' ? weight + lossExtra(marks, missed.length, to.length) : weight,
   }

@@ -58,8 +58,8 @@ export interface TranscriptRow extends Position {
   readonly isOwn: boolean
   /** It belongs to the exchange of the query's `waiting` request. */
   readonly isWaiting?: boolean
-  /** A node begins to lead in it. */
-  readonly isNewLeader?: boolean
+  /** A node begins to lead in it, or discards entries of its log. */
+  readonly isMilestone?: boolean
   /** The number of later occurrences that this row stands for. They may differ in details such as an index. */
   readonly repeats: number
   /** Where room is short, the lightest rows give way. */
@@ -92,8 +92,8 @@ export function briefRows<Entry extends { readonly row: TranscriptRow; readonly 
   entries: readonly Entry[],
   isWanted: (entry: Entry) => boolean = () => false,
 ): Entry[] {
-  const isEssential = ({ kind, isOwn, isNewLeader }: TranscriptRow): boolean =>
-    kind === 'move' || isOwn || isNewLeader === true
+  const isEssential = ({ kind, isOwn, isMilestone }: TranscriptRow): boolean =>
+    kind === 'move' || isOwn || isMilestone === true
   // A request that is retried gets the same reason each time. Of the rows with the same text, only the last is kept.
   const wordsOf = ({ row }: Entry): string => JSON.stringify(row.text ?? row.seq)
   const byWords = new Map(entries.filter(({ row }) => row.isWaiting).map((entry) => [wordsOf(entry), entry]))

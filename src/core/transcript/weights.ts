@@ -64,7 +64,7 @@ export interface ReasonTraits {
  */
 export function unusualReasonWeight(step: Step, { rules }: Reason, traits: ReasonTraits): number {
   const { isChoice, isNarrated } = traits
-  if (step.beginsToLead) return weights.newLeader
+  if (step.beginsToLead || (step.discards && isChoice)) return weights.newLeader
   const decides = rules.length > 0 ? step.acts || isNarrated : step.acts && isNarrated
   if (!decides) return weights.minor
   const weight = weights.unusualReason + (isChoice ? extras.reasonIsChoice : 0)

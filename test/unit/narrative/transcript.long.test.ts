@@ -80,6 +80,8 @@ describe('The key rows, long after the last move,', () => {
     expect(keyRows(transcript)).toMatch(
       /write room 101.*~n2 ~n3 ~n4 ~n5.*crash of n1.*so I lead term.*n1 restarts.*The leader’s log wins/s,
     )
+    const brief = briefRows(transcript.rows.map((row) => ({ row, weight: row.weight })))
+    expect(brief.map(({ row }) => rowText(row)).join()).toContain('My entry 2 is from term 1')
   })
 
   test('say why a Paxos proposer adopts another value', async () => {
