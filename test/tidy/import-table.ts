@@ -267,6 +267,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
           zone,
         ),
     ),
+    packages: ['d3-array'],
   },
   'core/comparison': {
     zones: [

@@ -61,7 +61,8 @@ function rowOf(row: OpenRow, weight: number, { paused, waiting }: RowOptions): T
   const to = [...new Set(marks.map((mark) => mark.to))].sort(byName)
   const missed = to.filter((node) => marks.every((mark) => mark.to !== node || isLost(mark)))
   const isWaiting = content.kind !== 'move' && isOfRequest(first.step.exchange, waiting)
-  const isMilestone = content.kind !== 'message' && (first.step.beginsToLead === true || first.step.discards === true)
+  const isMilestone =
+    content.kind !== 'message' && (first.step.beginsToLead === true || first.step.discards === true)
   return {
     ...content,
     seq: first.event.seq,
