@@ -29,7 +29,7 @@ export interface CampaignPlan {
   readonly byMeaning?: boolean
   /** The generator of random faults. If absent, `swarm` selects generator 2. */
   readonly generator?: GeneratorVersion
-  /** Whether all cells do without compare-and-set, because one would reject it. A new campaign decides that itself. */
+  /** Up to 0.10.0, all cells did without compare-and-set if one would reject it. */
   readonly omitsCas?: boolean
   /** Whether all cells do without the moves that set a varied setting. A new campaign decides that itself. */
   readonly omitsMoves?: boolean
@@ -45,7 +45,7 @@ export interface GridAxis {
   readonly values: readonly SettingValue[]
 }
 
-/** A value of an experiment by its path: `nodes`, `config.electionTimeoutMs`, `faults[0].atMs`; or `loss`, `delay`, `latency`, `placement` or `changes`. */
+/** A value of an experiment by its path: `nodes`, `config.electionTimeoutMs`, `faults[0].atMs`; or `loss`, `delay`, `latency`, `placement`, `changes` or `fault`. */
 export interface Setting {
   readonly path: string
   readonly value: SettingValue

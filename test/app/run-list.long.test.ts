@@ -109,6 +109,9 @@ test('A comparison is folded below the run that it was made from, and below no o
   await unfold.click()
   await folded.getByRole('button').first().click()
   await expect(app.getByTestId('compared-row')).toHaveCount(2)
+  await user.open('app.campaign')
+  await expect(app.getByText(t('campaign.about'))).toBeVisible()
+  await expect(folded).toHaveCount(0)
 })
 
 test('Up to six selected runs open as rows, oldest first, and seven do not', async ({ app, host }) => {

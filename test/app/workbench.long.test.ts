@@ -79,7 +79,7 @@ test.runIf(isSoak)(
     await expect(app.getByRole('link', { name: 'https://github.com/apache/kafka/pull/14428' })).toBeVisible()
     await app.getByRole('button', { name: 'Compare with check-quorum' }).click()
     await expect(app.getByTestId('compared-row').getByRole('heading')).toHaveText(['Off', 'On'])
-    await expect(app.getByTestId('conclusion')).toContainText('With check-quorum off, availability is lower')
+    await expect(app.getByTestId('conclusion')).toContainText('With check-quorum off, service')
   },
 )
 
@@ -138,6 +138,32 @@ test('Experiment shows the open run without a simulation, and a labelled preview
   await user.openTab('summary')
   await expect(user.phase).toHaveAttribute('data-bench-run', runId!)
   await expect(user.phase).toHaveText(t('bench.recorded'))
+})
+
+test('A comparison belongs to the latest run of its draft, and has the name that the run was given', async ({
+  app,
+}) => {
+  const user = new User(app)
+  await user.setUp(1)
+  await user.simulate()
+  await user.runToEnd()
+  await user.openTab('experiment')
+  await user.unfold('node-settings')
+  await user.enter('editor.nodes', '4')
+  await user.openTab('summary')
+  await user.simulate()
+  await user.runToEnd()
+  const runId = (await user.phase.getAttribute('data-bench-run'))!
+  await app.host.request('runs.rename', runId, 'Second try')
+  await user.open('app.runs')
+  await expect(app.getByText('Second try').first()).toBeVisible()
+  await user.button('app.workbench').click()
+  await user.openTab('experiment')
+  await user.unfold('node-settings')
+  await app.getByRole('checkbox', { name: '3 nodes', exact: true }).check()
+  await expect(app.getByTestId('compared-row')).toHaveCount(2)
+  const { plan } = (await app.host.request('campaigns.get'))!
+  expect([plan.fromRun, plan.experiment.name]).toEqual([runId, 'Second try'])
 })
 
 test('A finished run that is deleted leaves the workbench, which then exports the simulation of the draft', async ({

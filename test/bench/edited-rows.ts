@@ -1,4 +1,4 @@
-/** How soon the rows of the Experiment tab follow an edit that changes all their runs. */
+/** How soon the table of the Experiment tab follows an edit. */
 import type { Page } from '@playwright/test'
 import { cellsOf, seedExperiment } from '../../src/host/campaigns/cells.ts'
 import { seedResult } from '../../src/host/campaigns/seed-result.ts'
@@ -9,29 +9,44 @@ import { secondsUntil, waitInPage } from './wait-in-page.ts'
 /** The user looks at the rows before the edit. */
 const thinkMs = 2_500
 
-/** Compares four systems with 20 runs each, moves their fault, and returns the seconds from that key. */
+/** Opens Home's table, and times three systems under five faults with 20 runs each, and then an edit of one column. */
 export async function editedRows(
   page: Page,
-): Promise<Record<'firstCurves' | 'allRuns' | 'simulations', number>> {
+): Promise<Record<'firstCurves' | 'allRuns' | 'editedColumn' | 'simulations', number>> {
   const busy = (isBusy: boolean): string => `[data-testid=comparison][aria-busy=${isBusy}]`
+  // The former cells are inert until each new one has a run.
+  const curves = '[data-testid=fault-cell]:not([inert]) svg'
   await page.getByText('Home', { exact: true }).click()
   await page.getByRole('button', { name: 'Compare Raft, Paxos and 2PC' }).click()
-  await page.getByTestId('system-settings').locator('summary').click()
-  await page.getByRole('checkbox', { name: 'Dynamo', exact: true }).check()
-  await page.keyboard.press('Escape')
-  await page.locator(busy(false)).getByTestId('compared-row').nth(3).waitFor()
-  await page.locator('[data-bar]').focus()
-  await waitInPage(page, thinkMs)
+  for (const fault of [/^A majority/, /^The network splits/]) {
+    await page.getByRole('button', { name: '+ Add a fault' }).click()
+    await page.getByRole('menuitem', { name: fault }).click()
+  }
+  const settled = async (): Promise<void> => {
+    await page.locator(busy(false)).locator(curves).nth(14).waitFor()
+    await waitInPage(page, thinkMs)
+  }
+  const timed = async (edit: () => Promise<void>): Promise<[curves: number, all: number]> => {
+    const editMs = performance.now()
+    await edit()
+    await secondsUntil(page, busy(true), editMs)
+    return [await secondsUntil(page, curves, editMs), await secondsUntil(page, busy(false), editMs)]
+  }
 
-  const editMs = performance.now()
-  await page.keyboard.press('ArrowRight')
-  await secondsUntil(page, busy(true), editMs)
-  // The former rows are inert until each new one has a run.
-  const firstCurves = await secondsUntil(page, '[data-testid=compared-row]:not([inert])', editMs)
-  const allRuns = await secondsUntil(page, busy(false), editMs)
+  // Another number of clients changes every run.
+  await settled()
+  await page.getByTestId('client-settings').locator('summary').first().click()
+  const [firstCurves, allRuns] = await timed(() =>
+    page.getByRole('button', { name: '2 clients', exact: true }).click(),
+  )
+  await page.keyboard.press('Escape')
+  await page.getByTestId('fault-column').first().click()
+  await page.getByLabel('Lasts').fill('9')
+  await settled()
+  const [editedColumn] = await timed(() => page.keyboard.press('Enter'))
   const { plan } = (await requestIn(page)('campaigns.get'))!
   simulationSeconds(plan)
-  return { firstCurves, allRuns, simulations: simulationSeconds(plan) }
+  return { firstCurves, allRuns, editedColumn, simulations: simulationSeconds(plan) }
 }
 
 /** The plan's runs, one after another on this thread. Only a second call finds the code compiled. */

@@ -67,31 +67,31 @@ test('Faults are added, moved and resized on the chart, and every edit is previe
   expect(await request(app, 'runs.list')).toEqual([])
 })
 
-test('Four systems fit a small screen as whole rows, and the keyboard adds one and removes their fault', async ({
+test('Three systems and four faults fit a small screen, and the keyboard adds, edits and opens them', async ({
   app,
 }) => {
   await app.setViewportSize({ width: 1366, height: 718 })
-  const bench = new Workbench(app)
   const [comparison, rows] = [app.getByTestId('comparison'), app.getByTestId('compared-row')]
-  await bench.button('start.compare').click()
-  await expect(rows).toHaveCount(3)
-  await app.getByTestId('system-settings').locator('summary').press('Enter')
-  await app.getByRole('checkbox', { name: t('dynamo.title'), exact: true }).press('Space')
-  await app.keyboard.press('Escape')
-  await expect(rows).toHaveCount(4)
-  await expect(comparison).toHaveAttribute('aria-busy', 'false')
-
-  // Two-phase commit has no other coordinator, so it waits from the crash to the restart.
-  const outage = rows.filter({ hasText: t('two-phase-commit.title') }).getByText(/s outage$/)
-  await expect(outage).toHaveText(/^3\.\d\ss outage$/)
+  const leads = app.getByTestId('fault-cell').locator('b')
+  await new Workbench(app).button('start.compare').click()
+  await app.getByRole('button', { name: t('comparison.table.addFault') }).press('Enter')
+  await app.getByRole('menuitem', { name: t('comparison.table.fault.majority-down') }).press('Enter')
+  const consensus = [/s lost$/, /s lost$/, 'No effect', 'Down until repair']
+  const commit = Array<string>(4).fill('Down until repair')
+  await expect(leads).toHaveText([...consensus, ...consensus, ...commit])
+  await expect(comparison).toHaveAttribute('aria-busy', 'false', { timeout: 30_000 })
   for (const row of await rows.all()) await expect(row).toBeInViewport({ ratio: 1 })
-  await expectCalmScreen(app, 'four systems', { controls: 35, words: 235 })
+  await expectCalmScreen(app, 'table of faults', { controls: 45, words: 220 })
   expect(await axeViolations(app)).toEqual([])
 
-  await app.locator('[data-bar]').press('Delete')
-  await expect(outage).toHaveCount(0)
+  await app.getByTestId('fault-column').first().press('Enter')
+  await app.getByLabel(t('comparison.table.length')).fill('2')
+  await app.keyboard.press('Enter')
+  await expect(leads.nth(8)).toHaveText(/^Not back within 2\ss$/)
   await expect(comparison).toHaveAttribute('aria-busy', 'false')
   expect(await request(app, 'campaigns.list', 'en')).toHaveLength(1)
+  await app.getByTestId('fault-cell').nth(9).getByRole('button').press('Enter')
+  await expect(app.getByText(/Two-phase commit; Leader or coordinator cut off, seed/).first()).toBeVisible()
 })
 
 test('An open menu stays on the screen when a new setting on the bar moves it', async ({ app }) => {

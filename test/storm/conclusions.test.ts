@@ -48,6 +48,6 @@ test('a gap in availability that is too unsteady to be named does not hide the p
     10,
   )
   expect(textOf([fast, slow])).toMatch(
-    /median latency is 56 ms instead of 1\.2 ms.*no clear difference was found in availability/,
+    /median latency is 56 ms instead of 1\.2 ms.*no clear difference was found in time lost/,
   )
 })

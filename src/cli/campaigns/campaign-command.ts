@@ -14,7 +14,7 @@ import { writeAtomically } from '../../platform/node/files.ts'
 import { coreCount } from '../../platform/node/threads.ts'
 import { Campaign, estimatedSeconds, type CampaignOptions } from '../../host/campaigns/campaign.ts'
 import { campaignReport, cellProblems } from '../../host/campaigns/campaign-text.ts'
-import { cellCountOf, cellsMax, runCountOf } from '../../host/campaigns/cells.ts'
+import { cellCountOf, cellsMax, eachFaultAxis, runCountOf } from '../../host/campaigns/cells.ts'
 import { parseAxis } from '../../host/experiments/setting-text.ts'
 import { formatText } from '../../core/text/format.ts'
 import { linkedText } from '../../host/experiments/experiment-link.ts'
@@ -44,6 +44,7 @@ interface CampaignFlags {
   readonly seeds?: Seeds
   readonly grid: readonly string[]
   readonly systems?: string
+  readonly eachFault?: boolean
   readonly byMeaning?: boolean
   readonly byName?: boolean
   readonly swarm?: boolean
@@ -71,6 +72,15 @@ export function addCampaignCommand({ program, terminal, signal, end }: CommandCo
     .option('--seeds <seeds>', 'help.common.seeds', parseSeeds)
     .option('--grid <setting=values>', 'help.campaign.grid', collect, [])
     .option('--systems <ids>', 'help.campaign.systems')
+    .addOption(
+      new Option('--each-fault', 'help.campaign.eachFault').conflicts([
+        'byName',
+        'swarm',
+        'generator',
+        'budget',
+        'resume',
+      ]),
+    )
     .option('--by-meaning', 'help.campaign.byMeaning')
     .addOption(new Option('--by-name', 'help.common.byName').conflicts('byMeaning'))
     .option('--swarm', 'help.common.swarm')
@@ -202,14 +212,15 @@ async function createCampaign(
     throw new UserError(problemAt('--deadline', textFor('campaigns.deadlineAlsoInGrid')))
   const original =
     savedRunExperiment(sourceName, presets) ?? (await readExperimentSource(sourceName, presets))
+  const experiment = await withOverrides(sourceName, forSettings(original, presets, grid, flags), {})
   const plan = {
     experiment: {
-      ...(await withOverrides(sourceName, forSettings(original, presets, grid, flags), {})),
+      ...experiment,
       ...(deadline !== undefined && { deadlineMs: validateWith(deadlineGuard, deadline, '--deadline') }),
     },
     // A link that was copied from a report has line breaks, which the printed commands cannot keep.
     source: linkedText(sourceName) === null ? redactPaths(sourceName) : sourceName.replace(/\s+/g, ' '),
-    grid: axes,
+    grid: flags.eachFault === true ? [...axes, eachFaultAxis(experiment)] : axes,
     seeds: toSeedRange(seeds),
     swarm,
     ...(flags.byName !== true && { byMeaning: true }),

@@ -6,7 +6,7 @@ import type { Language } from '../../core/text/language.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { metricTitle } from '../../core/measure/metric-title.ts'
 import { formatText } from '../../core/text/format.ts'
-import type { CampaignReport } from '../../host/campaigns/campaign-text.ts'
+import { isFaultTable, type CampaignReport } from '../../host/campaigns/campaign-text.ts'
 import { textTable } from '../output/text-table.ts'
 import { escapeLine } from '../output/visible-text.ts'
 
@@ -16,16 +16,16 @@ type Interval = NonNullable<CampaignCell['measures'][CampaignMeasure]>
  * Formats a campaign report: the conclusion, tables with a row per cell, a plot of one measure, then each kind of violation with the
  * command that reproduces it.
  */
-export function campaignLines(
-  report: CampaignReport,
-  plotted: CampaignMeasure,
-  language: Language,
-): string[] {
+export function campaignLines(given: CampaignReport, plotted: CampaignMeasure, language: Language): string[] {
+  const isTable = isFaultTable(given)
+  const named = <T extends { settings: object; fault?: string }>(one: T): T =>
+    isTable ? { ...one, settings: { ...one.settings, fault: one.fault ?? 'own' } } : one
+  const report = { ...given, cells: given.cells.map(named), measures: given.measures.map(named) }
   const { cells, groups, runs, failed, unknown } = report
   return [
     report.conclusion.text,
     '',
-    ...setupLines(report, language),
+    ...(isTable ? outcomeLines(report) : setupLines(report, language)),
     ...measureTables(cells).flatMap((table) => [...tableLines(report, table, language), '']),
     ...siteTableLines(report, language),
     ...cells.flatMap(({ settings, problem }) =>
@@ -46,6 +46,16 @@ export function campaignLines(
       `  ${open}`,
     ]),
   ]
+}
+
+/** A line for each cell of a table of faults. */
+function outcomeLines({ cells }: CampaignReport): string[] {
+  const rows = cells.map(({ settings, outcomeText, reason, problem }) => [
+    ...Object.values(settings).map(settingText),
+    outcomeText ?? '-',
+    reason ?? problem ?? '',
+  ])
+  return [...textTable(rows), '']
 }
 
 /** The setup of each cell, in a campaign that repeats moves by their meaning. */

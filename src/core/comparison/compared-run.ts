@@ -4,6 +4,7 @@ import type { MissedMove } from '../model/meaning.ts'
 import type { CampaignMeasure } from '../measure/metric-keys.ts'
 import type { CatalogueText } from '../text/catalogue-text.ts'
 import type { RunCurves } from './mean-curves.ts'
+import type { RunOutcome } from './outcome.ts'
 
 /** Lost writes, lost keys, stale reads, or another violation of safety. The worst comes first. */
 const damageKinds = ['writes', 'keys', 'reads', 'checks'] as const
@@ -43,6 +44,8 @@ export interface RunFacts {
   readonly doubt?: CatalogueText
   /** Only the first seeds of a campaign have them, and none of a release up to 0.9.0. */
   readonly curves?: RunCurves
+  /** Absent if service was not measurable, and up to 0.10.0. */
+  readonly outcome?: RunOutcome
 }
 
 /** A stored campaign lacks those that are newer than its release. */
@@ -53,6 +56,7 @@ const comparedMetrics = [
   'falseSuspicions',
   'detectionMsMean',
   'availability',
+  'lostMs',
   'successRate',
   'refusedShare',
   'failoverMs',

@@ -16,10 +16,11 @@ import {
   type Typical,
 } from './compared-run.ts'
 import { badness, columns, findDifferences, ruleOf, type Column, type Differences } from './differences.ts'
+import type { FaultColumn } from './fault-columns.ts'
+import { cellOutcome, type CellOutcome } from './outcome.ts'
 import { meanCurves, type MeanCurves, type RunCurves } from './mean-curves.ts'
 import type { RowSetup } from './row-setup.ts'
 import type { RowSetting } from './setting-label.ts'
-import { standingsOf, type Standing } from './standings.ts'
 
 export interface RowInput {
   /** The values that tell the row from the others. */
@@ -43,6 +44,7 @@ export interface RowInput {
 
 /** One run or, in a comparison of many seeds, the runs with about this value and the worst of them. */
 export interface Dot {
+  readonly measure: ComparedMeasure
   readonly value: number
   readonly seed: number
   readonly count: number
@@ -83,6 +85,7 @@ export interface ComparisonRow extends Omit<RowInput, 'runs'> {
   readonly typical: Typical
   /** The figures that are shown, because a median would hide an outage in 9 of 20 runs. */
   readonly mean: Typical
+  readonly outcome: CellOutcome | null
   readonly curves: MeanCurves | null
   readonly dots: { readonly [column in Column]: readonly Dot[] }
   /** Whether it has an `exclusion`, or a fault had no effect here in most seeds, and one in another row. It then has no part in any difference. */
@@ -93,7 +96,8 @@ export interface Comparison extends Differences {
   readonly rows: readonly ComparisonRow[]
   /** The rows that the headline may name, the own one first. */
   readonly ranked: readonly number[]
-  readonly standings: readonly Standing[]
+  /** Only a table of faults has them. Its `rows` are then its cells. */
+  readonly columns?: readonly FaultColumn[]
   /** The largest number of runs in a row. */
   readonly seeds: number
   /** The worst kind of damage in any run. */
@@ -130,58 +134,44 @@ export function compareRows(inputs: readonly RowInput[]): Comparison {
     runs: row.runs,
     typical: typicalOf(row.runs, damage),
     workload: row.setup?.workload,
+    job: row.setup?.job,
+    outcome: cellOutcome(row.runs),
   }))
   const { unequalSchedules, missingFault } = faultMismatches(inputs)
-  // A row that a fault has spared would win without merit.
-  const contenders = measured.map((row, index) => (missingFault.has(index) ? { ...row, runs: [] } : row))
+  // A row that a fault has spared would win without merit, and one that fails without it would lose.
+  const contenders = measured.map((row, index) =>
+    missingFault.has(index) || (row.outcome?.unfit ?? null) !== null ? { ...row, runs: [] } : row,
+  )
   const found = findDifferences(contenders, damage, hasListableRows(inputs))
   const summaries = inputs.map((row, index) => ({ ...summaryOf(row), missesFault: missingFault.has(index) }))
   const named = (column: Column): ComparedMeasure | undefined =>
     found.differences.find(({ measure }) => ruleOf(measure).column === column)?.measure
   const shown: Comparison['shown'] = {
     data: 'amount',
-    service: 'availability',
+    // Releases up to 0.10.0 did not store the lost time.
+    service: runs.some(({ measures }) => measures.lostMs === null && measures.availability !== null)
+      ? 'availability'
+      : 'lostMs',
     cost: blocksUnevenly(summaries) ? 'inDoubtMsMax' : (named('cost') ?? 'latencyP50Ms'),
   }
   const binnings = columns.map((column) => (seeds > dotsMax ? binning(runs, shown[column], damage) : null))
-  const rows = measured.map(({ runs: own, typical }, index): ComparisonRow => {
+  const rows = measured.map(({ runs: own, typical, outcome }, index): ComparisonRow => {
     const [data, service, cost] = columns.map((column, i) => dotsOf(own, shown[column], damage, binnings[i]!))
     const dots = { data: data!, service: service!, cost: cost! }
     const curves = meanCurves(own.flatMap((run) => run.curves ?? []))
-    return { ...summaries[index]!, typical, mean: typicalOf(own, damage, 'mean'), curves, dots }
+    return { ...summaries[index]!, typical, mean: typicalOf(own, damage, 'mean'), outcome, curves, dots }
   })
-  const ranking = rankingOf(rows, contenders, damage)
+  const ranked = [...rows.keys()]
+    .filter((row) => contenders[row]!.runs.length > 0)
+    .sort((a, b) => Number(rows[b]!.isOwn === true) - Number(rows[a]!.isOwn === true))
   const countsDiscarded = runs.some((run) => run.countsDiscarded)
   const facts = { seeds, damage, countsDiscarded, shown, unequalSchedules, ...leaderCutOf(runs) }
-  return { ...found, ...ranking, ...facts, rows }
+  return { ...found, ...facts, ranked, rows }
 }
 
-/** Without a row of the experiment's own values, the first takes its place. */
 /** The messages of such a row are mostly retries that get no answer, so they are no cost of its answers. */
 export function stopsMostly({ stopped, runs }: ComparisonRow): boolean {
   return stopped !== null && 2 * stopped.runs >= runs
-}
-
-function rankingOf(
-  rows: readonly ComparisonRow[],
-  inputs: readonly Pick<RowInput, 'runs'>[],
-  damage: DamageKind | null,
-): Pick<Comparison, 'ranked' | 'standings'> {
-  const contenders = rows
-    .map(({ mean, isOwn = false, setup }, index) => ({
-      isStopped: stopsMostly(rows[index]!),
-      index,
-      mean,
-      isOwn,
-      runs: inputs[index]!.runs,
-      requests: setup?.workload,
-    }))
-    .filter(({ runs }) => runs.length > 0)
-    .sort((a, b) => Number(b.isOwn) - Number(a.isOwn))
-  return {
-    ranked: contenders.map(({ index }) => index),
-    standings: contenders.length < 2 ? [] : standingsOf(contenders, contenders[0]!, damage),
-  }
 }
 
 function leaderCutOf(runs: readonly ComparedRun[]): Pick<Comparison, 'leaderCut'> {
@@ -192,6 +182,10 @@ function leaderCutOf(runs: readonly ComparedRun[]): Pick<Comparison, 'leaderCut'
   const bySeed = groups(runs, ({ seed }) => seed)
   const seedOf = (cuts: number): number => greatest(bySeed, ([, own]) => countOf(own, cuts))![0]
   return { leaderCut: { count, of: runs.length, seed: seedOf(1), otherSeed: seedOf(0) } }
+}
+
+export function hasUnlikeJobs({ rows, ranked }: Comparison): boolean {
+  return new Set(ranked.map((row) => rows[row]!.setup?.job)).size > 1
 }
 
 export function blocks({ blocked }: Pick<ComparisonRow, 'blocked'>): boolean {
@@ -220,7 +214,7 @@ export function isFaultSetting(path: string): boolean {
 function summaryOf({
   runs,
   ...input
-}: RowInput): Omit<ComparisonRow, 'typical' | 'mean' | 'curves' | 'dots' | 'missesFault'> {
+}: RowInput): Omit<ComparisonRow, 'typical' | 'mean' | 'outcome' | 'curves' | 'dots' | 'missesFault'> {
   const kind = worstDamage(runs)
   const worst = runs.filter(({ data }) => data === kind)
   const [least = 0, most = 0] = extent(worst, ({ amount }) => amount)
@@ -283,8 +277,13 @@ function dotsOf(
     const key = binOf === null ? seed : `${binOf(value)} ${data}`
     const known = dots.get(key)
     const isWorst = known === undefined || badness(measure, value) > badness(measure, known.value)
-    const curves = binOf === null && measure === 'availability' && run.curves && { curves: run.curves }
-    dots.set(key, { ...(isWorst ? { value, seed, data, ...curves } : known), count: (known?.count ?? 0) + 1 })
+    const curves = binOf === null &&
+      (measure === 'lostMs' || measure === 'availability') &&
+      run.curves && { curves: run.curves }
+    dots.set(key, {
+      ...(isWorst ? { measure, value, seed, data, ...curves } : known),
+      count: (known?.count ?? 0) + 1,
+    })
   }
   return [...dots.values()]
 }

@@ -1,5 +1,5 @@
 /** Words the conclusion of a comparison. Every sentence is a count, a declaration, or a difference that `compareRows` found. */
-import { groups, max, sum } from 'd3-array'
+import { greatest, groups, max, sum } from 'd3-array'
 import type { Experiment } from '../experiment/experiment.ts'
 import { nameList } from '../narrative/name-list.ts'
 import { checkName } from '../narrative/verdict-text.ts'
@@ -11,15 +11,19 @@ import type { ComparedMetric, RunFacts } from './compared-run.ts'
 import {
   blocks,
   blocksUnevenly,
+  hasUnlikeJobs,
   sharedFaults,
   type Comparison,
   type ComparisonRow,
   type RowInput,
 } from './comparison.ts'
 import { isLarge, ruleOf, type Column, type Difference } from './differences.ts'
-import { headlineOf } from './headline.ts'
+import { columnComparison } from './fault-columns.ts'
+import { faultColumnTitle } from './fault-label.ts'
+import { headlineOf, outcomeSentences } from './headline.ts'
 import { measureName, measureValue } from './measure-text.ts'
 import { withoutOverwrites } from './overwriting-moves.ts'
+import { noLeaderKey } from './ready-faults.ts'
 import { RowWording, type Sentence } from './row-wording.ts'
 import { systemOf } from './setting-label.ts'
 import { reconfigurationText } from '../narrative/intervention-text.ts'
@@ -76,7 +80,7 @@ const findingRules: readonly StatementRule[] = [
   },
   {
     say: (w) => stated(w).flatMap((one) => difference(w, one)),
-    example: [{ availability: 0.5 }, 'With Raft, availability is 50.0 % instead of 100.0 %.'],
+    example: [{ lostMs: 900 }, 'With Raft, the time lost is 900 ms instead of 0 ms.'],
   },
   {
     say: (w) => (w.active.length === 1 ? onlyRow(w) : []),
@@ -86,7 +90,7 @@ const findingRules: readonly StatementRule[] = [
     say: (w) => (stated(w).length > 0 ? [] : otherColumns(w)),
     example: [
       { longestOutageMs: null, successRate: 0.5 },
-      'In 20 seeds, no clear difference was found in availability. Latency and messages were not compared, because the rows were served too differently.',
+      'In 20 seeds, no clear difference was found in time lost. Latency and messages were not compared, because the rows were served too differently.',
     ],
   },
 ]
@@ -111,7 +115,7 @@ const detailRules: readonly StatementRule[] = [
   {
     say: (w) => (stated(w).length > 0 ? otherColumns(w) : []),
     example: [
-      { availability: 0.5 },
+      { lostMs: 900, availability: 0.5 },
       'Latency and messages were not compared, because the rows were served too differently.',
     ],
   },
@@ -133,7 +137,10 @@ const detailRules: readonly StatementRule[] = [
   },
   {
     say: ofRows('limitsWorkload', ({ limitsWorkload }) => limitsWorkload === true),
-    example: [{ limitsWorkload: true }, 'With Raft, compare-and-set would be rejected, so no run uses it.'],
+    example: [
+      { limitsWorkload: true },
+      'With Raft, compare-and-set would be rejected, so it is left out there.',
+    ],
   },
 ]
 
@@ -217,7 +224,9 @@ const warningRules: readonly StatementRule[] = [
   {
     say: (w) =>
       w.about(
-        w.comparison.rows.flatMap(({ problem }, row) => (problem === null ? [] : row)),
+        w.comparison.rows.flatMap(({ problem }, row) =>
+          problem === null || problem.key === noLeaderKey ? [] : row,
+        ),
         'invalid',
       ),
     isInRows: true,
@@ -229,6 +238,7 @@ const warningRules: readonly StatementRule[] = [
 export const statementRules = [...findingRules, ...detailRules, ...warningRules]
 
 export function conclusionOf(comparison: Comparison, experiment: Experiment, language: Language): Conclusion {
+  if (comparison.columns !== undefined) return tableConclusion(comparison, experiment, language)
   const wording = new RowWording(comparison, experiment, language)
   const said = (rules: readonly StatementRule[]): string[] =>
     rules.flatMap(({ say }) => say(wording)).map(({ text }) => text)
@@ -237,6 +247,50 @@ export function conclusionOf(comparison: Comparison, experiment: Experiment, lan
     details: said([...findingRules, ...detailRules]),
     warnings: said(warningRules),
     notes: said(warningRules.filter(({ isInRows }) => !isInRows)),
+  }
+}
+
+/** The headline is that of the first column with damage, or else of the first in which the rows' outcomes differ. */
+function tableConclusion(table: Comparison, experiment: Experiment, language: Language): Conclusion {
+  const columns = table.columns!.map((column) => {
+    const own = columnComparison(table, column)
+    const w = new RowWording(own, experiment, language)
+    const title = faultColumnTitle(column.fault, experiment, language)
+    const titled = (text: string): string =>
+      formatText(textFor('comparison.table.titled', { title, text }), language)
+    const outcomes = outcomeSentences(w)
+    const findings = [...outcomes, ...findingRules.flatMap(({ say }) => say(w))].map(({ text }) => text)
+    const isDamaged = own.rows.some(({ damaged }) => damaged > 0)
+    return {
+      ...conclusionOf(own, experiment, language),
+      titled,
+      findings: findings.length === 0 ? [] : [titled(joinSentences(findings, language))],
+      interest: isDamaged ? 3 : Math.min(2, outcomes.length),
+    }
+  })
+  const { headline, titled } = greatest(columns, ({ interest }) => interest)!
+  const isSafe =
+    table.rows.some(({ runs }) => runs > 0) && table.rows.every((row) => row.damaged + row.undecided === 0)
+  const warnings = [
+    ...new Set(
+      columns.flatMap((column) =>
+        column.warnings.map((text) =>
+          columns.every((other) => other.warnings.includes(text)) ? text : column.titled(text),
+        ),
+      ),
+    ),
+  ]
+  const general = [
+    formatKey('comparison.table.about', language),
+    ...(isSafe ? [formatKey('comparison.table.safe', language)] : []),
+  ]
+  return {
+    headline: headline.map((sentence, i) =>
+      i === 0 ? { ...sentence, text: titled(sentence.text) } : sentence,
+    ),
+    details: [...columns.flatMap(({ findings }) => findings), ...general],
+    warnings,
+    notes: general,
   }
 }
 
@@ -376,6 +430,7 @@ function otherColumns(w: RowWording): Sentence[] {
   if (seeds <= 1) return w.say(seeds === 0 ? 'noRuns' : 'oneRunEach')
   if (seeds < seedsNeeded) return w.say('tooFewSeeds', { seeds, count: seedsNeeded })
   if (w.where(({ missesFault }) => !missesFault).length < 2) return w.say('notCompared.missed')
+  if (hasUnlikeJobs(w.comparison)) return w.say('notCompared.jobs')
   const isIn = (column: Column, measure: Difference['measure']): boolean => ruleOf(measure).column === column
   const differs = { service: !stopsAlike(w), cost: blocksUnevenly(rows) }
   const open = (['service', 'cost'] as const).filter(

@@ -8,6 +8,7 @@ import {
   type DamageKind,
   type Typical,
 } from './compared-run.ts'
+import { isLasting, type CellOutcome } from './outcome.ts'
 
 export const columns = ['data', 'service', 'cost'] as const
 export type Column = (typeof columns)[number]
@@ -38,6 +39,8 @@ interface Row {
   readonly typical: Typical
   /** Costs are compared only within one kind of request. */
   readonly workload: string | undefined
+  readonly job: string | undefined
+  readonly outcome: CellOutcome | null
   /** The measures in which earlier rules have found it worse. */
   readonly worseIn: ComparedMeasure[]
 }
@@ -94,12 +97,14 @@ export const differenceRules: readonly DifferenceRule[] = [
     example: [0.25, 0.2, 'a rebalancing moves 25.0 % of the keys instead of 20.0 %'],
   },
   {
-    // The thresholds apply to the time without service.
-    measure: 'availability',
+    // Rows that both wait for the repair lose what the fault lasts.
+    measure: 'lostMs',
     column: 'service',
-    gapMin: 0.01,
+    gapMin: 50,
     factorMin: 1.1,
-    example: [0.89, 0.9, 'availability is 89.0 % instead of 90.0 %'],
+    applies: (worse, better) =>
+      !isLasting(worse.outcome) || worse.outcome!.outcome !== better.outcome?.outcome,
+    example: [550, 500, 'the time lost is 550 ms instead of 500 ms'],
   },
   {
     // Availability counts an abort on a conflict as an answer.
@@ -121,7 +126,7 @@ export const differenceRules: readonly DifferenceRule[] = [
     measure: 'longestOutageMs',
     column: 'service',
     gapMin: 50,
-    applies: ({ worseIn }) => !worseIn.includes('availability') && !worseIn.includes('failoverMs'),
+    applies: ({ worseIn }) => !worseIn.includes('lostMs') && !worseIn.includes('failoverMs'),
     example: [250, 200, 'the longest outage is 250 ms instead of 200 ms'],
   },
   {
@@ -137,9 +142,7 @@ export const differenceRules: readonly DifferenceRule[] = [
     column: 'cost',
     gapMin: 5,
     applies: (worse, better) =>
-      haveComparableCost(worse, better) &&
-      worse.worseIn.length === 0 &&
-      !better.worseIn.includes('availability'),
+      haveComparableCost(worse, better) && worse.worseIn.length === 0 && !better.worseIn.includes('lostMs'),
     example: [25, 20, 'the p99 latency is 25 ms instead of 20 ms'],
   },
   {
@@ -160,9 +163,18 @@ const serviceGapMax = 0.1
 /** Only this many of the worst rows are compared with as many of the best. */
 const extremesMax = 5
 const differencesPerRuleMax = 2
+/** A longer deadline forgives more, so service is compared only between rows whose deadlines are this close. */
+const deadlineFactorMax = 2
+/** For the search for remedies. They apply to the share of the time without service. */
+const availabilityGap = { gapMin: 0.01, factorMin: 1.1 }
 
 function areComparable(measure: ComparedMeasure, a: Row, b: Row): boolean {
-  return ruleOf(measure).column !== 'cost' || a.workload === b.workload
+  const { column } = ruleOf(measure)
+  if (column === 'data') return true
+  if (a.job !== b.job) return false
+  if (column === 'cost') return a.workload === b.workload
+  const [one = 1, other = one] = [a, b].flatMap(({ outcome }) => outcome?.deadlineMs ?? [])
+  return Math.max(one / other, other / one) <= deadlineFactorMax
 }
 
 /** An outage adds retries and heartbeats without answers, and leaves the slowest requests out of the latency. */
@@ -173,9 +185,14 @@ export function areServedAlike(a: Pick<Row, 'typical'>, b: Pick<Row, 'typical'>)
 /** An abort is a cheap answer. A gap that is too unsteady to be named cannot account for a steady one in cost. */
 function haveComparableCost(a: Row, b: Row): boolean {
   const named = (['availability', 'refusedShare'] as const).filter((share) =>
-    [a, b].some(({ worseIn }) => worseIn.includes(share)),
+    [a, b].some(({ worseIn }) => worseIn.includes(share === 'availability' ? 'lostMs' : share)),
   )
-  return areClose('successRate', a, b) && named.every((share) => areClose(share, a, b))
+  return (
+    !mostlyStops(a) &&
+    !mostlyStops(b) &&
+    areClose('successRate', a, b) &&
+    named.every((share) => areClose(share, a, b))
+  )
 }
 
 function mostlyStops({ runs }: Row): boolean {
@@ -186,9 +203,7 @@ function mostlyStops({ runs }: Row): boolean {
 function repeatsAvailability(worse: Row, better: Row): boolean {
   const unansweredGap = (better.typical.successRate ?? 0) - (worse.typical.successRate ?? 0)
   const remainder = (worse.typical.refusedShare ?? 0) - Math.max(0, unansweredGap)
-  return (
-    worse.worseIn.includes('availability') && !isLarge('refusedShare', remainder, better.typical.refusedShare)
-  )
+  return worse.worseIn.includes('lostMs') && !isLarge('refusedShare', remainder, better.typical.refusedShare)
 }
 
 function areClose(
@@ -210,7 +225,7 @@ export function badness(measure: ComparedMeasure, value: number): number {
 /** Whether the first value is worse than the second by enough to matter. */
 export function isLarge(measure: ComparedMeasure, worse: number | null, better: number | null): boolean {
   if (worse === null || better === null) return false
-  const { gapMin, factorMin = 1.25 } = ruleOf(measure)
+  const { gapMin, factorMin = 1.25 } = measure === 'availability' ? availabilityGap : ruleOf(measure)
   const [high, low] = [badness(measure, worse), badness(measure, better)]
   return high > low && Math.min(high - low - gapMin, high - factorMin * low) > -1e-12
 }
@@ -221,13 +236,17 @@ export function findDifferences(
     readonly runs: readonly ComparedRun[]
     readonly typical: Typical
     readonly workload?: string | undefined
+    readonly job?: string | undefined
+    readonly outcome?: CellOutcome | null
   }[],
   damage: DamageKind | null,
   hasGroups: boolean,
 ): Differences {
   const rows = inputs
-    .map(({ runs, typical, workload }, i): Row => ({
+    .map(({ runs, typical, workload, job, outcome = null }, i): Row => ({
       index: i,
+      job,
+      outcome,
       workload,
       typical,
       runs: index(runs, (run) => run.seed),

@@ -3,8 +3,12 @@ import type { Fault } from '../model/fault.ts'
 import { faultTitle, formatFaultLabel, plannedFault, withClientPlaces } from '../narrative/fault-name.ts'
 import { faultByRole } from '../narrative/move-by-role.ts'
 import { findProtocolInfo } from '../protocol/protocol-info-of.ts'
-import type { CatalogueText } from '../text/catalogue-text.ts'
+import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
+import { hasMessage } from '../text/catalogue.ts'
+import { formatKey, formatText } from '../text/format.ts'
 import type { Language } from '../text/language.ts'
+import { siteNameOf } from '../model/settings/sites.ts'
+import { isEditedFault } from './ready-faults.ts'
 
 /** The label of a fault's bar. */
 export function scheduledFaultLabel(fault: Fault, experiment: Experiment, language: Language): string {
@@ -16,4 +20,27 @@ export function scheduledFaultTitle(fault: Fault, experiment: Experiment): Catal
   const info = findProtocolInfo(experiment)
   const schedule = [...experiment.faults, ...(experiment.deeds ?? [])]
   return info === null ? faultTitle([plannedFault(fault)]) : faultByRole(fault, info, schedule)
+}
+
+/** The heading of a table's column. A value that is no fault stands for itself. */
+export function faultColumnTitle(value: string, experiment: Experiment, language: Language): string {
+  const site = siteNameOf(value)
+  if (site !== null) return formatText(textFor('comparison.table.fault.site', { site }), language)
+  if (!isEditedFault(value))
+    return hasMessage(`comparison.table.fault.${value}`)
+      ? formatKey(`comparison.table.fault.${value}`, language)
+      : value
+  try {
+    const fault = JSON.parse(value) as Fault
+    const seconds = fault.untilMs === null ? 0 : (fault.untilMs - fault.atMs) / 1000
+    return formatText(
+      textFor('comparison.table.fault.edited', {
+        name: scheduledFaultLabel(fault, experiment, language),
+        seconds,
+      }),
+      language,
+    )
+  } catch {
+    return value
+  }
 }

@@ -1,24 +1,28 @@
-/** The headline of a comparison: at most two short sentences, which name the user's own row and leave the figures to the rows. */
-import { extent, groups } from 'd3-array'
-import { blocks, hasListableRows, type Comparison, type ComparisonRow } from './comparison.ts'
-import { isLarge, ruleOf } from './differences.ts'
+/** The headline of a comparison: damage, the rows grouped by their outcome, and then a difference that `findDifferences` found. */
+import { groups } from 'd3-array'
+import { blocks, hasListableRows, hasUnlikeJobs, type Comparison, type ComparisonRow } from './comparison.ts'
+import type { Difference } from './differences.ts'
+import { measureValue } from './measure-text.ts'
+import { isLasting, outcomes, type CellOutcome } from './outcome.ts'
 import type { RowWording, Sentence } from './row-wording.ts'
-import { rankedSeedsMin, type RankedMeasure, type Standing } from './standings.ts'
 
 const sentencesMax = 2
 /** A longer list of rows is cut to its first ones, so that what is said of them stays true. */
 const namedMax = 2
-/** In fewer of its runs, a row may only have been slow to recover. */
-const stoppedShareMin = 1 / 4
-/** They would repeat a difference in availability. */
-const otherServiceMeasures: readonly RankedMeasure[] = ['refusedShare', 'failoverMs', 'longestOutageMs']
+/** They would repeat the counts of damage, or another measure. */
+const unstatedMeasures: readonly Difference['measure'][] = ['damaged', 'latencyP99Ms']
 
 export function headlineOf(w: RowWording): Sentence[] {
-  const { ranked, rows, seeds } = w.comparison
+  const { ranked, rows, seeds, seedsNeeded, compared } = w.comparison
   if (w.active.length === 0) return w.say('noRuns')
-  if (w.active.length === 1) return onlyRow(w)
-  if (ranked.length < 2) return w.say('headline.unranked')
-  // Damage, blocking and a livelock need a fault at the wrong moment, so they are counted, and need no test.
+  const unfit = w.about(
+    w.where(({ outcome }) => (outcome?.unfit ?? null) !== null),
+    'headline.unfit',
+  )
+  const byOutcome = outcomeSentences(w)
+  if (w.active.length === 1) return [...onlyRow(w), ...unfit, ...byOutcome]
+  if (ranked.length < 2) return unfit.length > 0 ? [...byOutcome, ...unfit] : w.say('headline.unranked')
+  // Damage and blocking need a fault at the wrong moment, so they are counted, and need no test.
   const damage = damageSentence(w)
   const blocking = contrast(
     w,
@@ -26,62 +30,68 @@ export function headlineOf(w: RowWording): Sentence[] {
     blocksOften(w.comparison),
     (row) => row.blocked !== null && !blocks(row),
   )
-  const stopsAlways = ranked.every(
-    (row) => !stopsOften(rows[row]!) || rows[row]!.stopped!.runs === rows[row]!.runs,
-  )
-  const stops = contrast(
-    w,
-    stopsAlways ? 'stopped' : 'stopped.some',
-    stopsOften,
-    ({ stopped }) => stopped === null,
-  )
-  const counted = [...damage, ...blocking, ...stops]
-  if (seeds < rankedSeedsMin) {
-    const reason = w.say(seeds === 1 ? 'oneRunEach' : 'headline.fewSeeds', { count: rankedSeedsMin })
-    return [...counted.slice(0, sentencesMax - 1), ...reason]
-  }
-  const standings = statedStandings(w.comparison).filter(
-    ({ measure }) =>
-      !(stops.length > 0 && isService(measure)) && !(blocking.length > 0 && measure === 'inDoubtMsMax'),
-  )
-  const isServiceStated = stops.length > 0 || standings.some(({ measure }) => isService(measure))
-  const isMeasured = ranked.every((row) => rows[row]!.mean.availability !== null)
-  const sameService = isServiceStated || !isMeasured ? [] : sameServiceSentence(w)
-  // Three names of several settings each would not make a short sentence.
-  const short = standings.map((standing) =>
-    standing.better.length > 0 && !hasListableRows(rows.slice(0, 2)) ? { ...standing, worse: [] } : standing,
-  )
-  const ranks = short.flatMap((standing, i) => standingSentence(w, standing, short[i - 1]))
-  // Under a fault, the first question is about service. Only the price of safe data comes before "no difference".
-  const firstCost = standings.findIndex(({ measure }) => isCost(measure))
-  const place = firstCost < 0 || damage.length > 0 ? ranks.length : firstCost
-  const sentences = [...counted, ...ranks.toSpliced(place, 0, ...sameService)]
-  const risk = counted.length === 0 ? riskSentence(w, standings) : []
+  if (damage.length === 0 && byOutcome.length > 1)
+    return byOutcome.length > sentencesMax ? byOutcome : [...byOutcome, ...blocking]
+  const stated = statedDifferences(w.comparison)
+  const ranks = stated.flatMap((difference) => differenceSentence(w, difference))
+  const risk = damage.length === 0 ? riskSentence(w, stated) : []
   if (risk.length > 0) return [ranks[0]!, ...risk]
-  return sentences.length > 0 ? sentences.slice(0, sentencesMax) : w.about(ranked, 'headline.noDifference')
+  const unranked =
+    seeds < seedsNeeded ? w.say(seeds === 1 ? 'oneRunEach' : 'headline.fewSeeds', { count: seedsNeeded }) : []
+  const isUnharmed = ranked.every((row) => rows[row]!.outcome?.outcome === 'none')
+  // The price of safe data, or both sides of a trade-off, say more than an outcome that all rows share.
+  const sentences =
+    damage.length > 0
+      ? [
+          ...damage,
+          ...blocking,
+          ...ranks,
+          ...(byOutcome.length > 1 ? byOutcome.slice(-1) : byOutcome),
+          ...unranked,
+        ]
+      : [...(isUnharmed && ranks.length > 1 ? [] : byOutcome), ...blocking, ...ranks, ...unranked]
+  if (sentences.length > 0) return sentences.slice(0, sentencesMax)
+  if (compared.length === 0 && hasUnlikeJobs(w.comparison)) return w.say('notCompared.jobs')
+  return w.about(
+    ranked,
+    rows.some(({ mean }) => mean.availability !== null) ? 'headline.noDifference' : 'headline.unmeasured',
+  )
 }
 
-/** The standings that the headline may state, with one each about service and cost. */
-export function statedStandings({ standings, ranked, rows }: Comparison): Standing[] {
+/** The differences that the headline may state. With damage in some rows, a cost comes first. */
+export function statedDifferences({ differences, ranked, rows }: Comparison): Difference[] {
   const damagedCount = ranked.filter((row) => rows[row]!.damaged > 0).length
-  const firstService = standings.find(({ measure }) => isService(measure))
-  const firstCost = standings.find(({ measure }) => isCost(measure))
-  const isPriceFirst = damagedCount > 0 && firstCost !== undefined
-  return standings.filter((standing) => {
-    const { measure } = standing
-    if (measure === 'amount') return damagedCount === ranked.length
-    if (measure === 'staleReads') return damagedCount === 0
-    if (isCost(measure)) return standing === firstCost
-    return !otherServiceMeasures.includes(measure) || (standing === firstService && !isPriceFirst)
-  })
+  const isPrice = ({ measure }: Difference): boolean =>
+    damagedCount > 0 &&
+    damagedCount < ranked.length &&
+    ['latencyP50Ms', 'messagesPerAnswer'].includes(measure)
+  return differences
+    .filter(({ measure }, i) => {
+      if (measure === 'amount') return damagedCount === ranked.length
+      if (measure === 'staleReads') return damagedCount === 0
+      return !unstatedMeasures.includes(measure) && differences[i - 1]?.measure !== measure
+    })
+    .sort((a, b) => Number(isPrice(b)) - Number(isPrice(a)))
 }
 
-function isService(measure: RankedMeasure): boolean {
-  return measure === 'availability' || otherServiceMeasures.includes(measure)
-}
-
-function isCost(measure: RankedMeasure): boolean {
-  return measure === 'latencyP50Ms' || measure === 'messagesPerAnswer'
+/** A sentence for each outcome, the mildest first. */
+export function outcomeSentences(w: RowWording): Sentence[] {
+  const { ranked, rows } = w.comparison
+  const cellOf = (row: number): CellOutcome => rows[row]!.outcome!
+  const tried = ranked.filter((row) => rows[row]!.outcome?.hasFault === true).sort((a, b) => a - b)
+  return groups(tried, (row) => `${cellOf(row).outcome} ${cellOf(row).shortMs === null}`)
+    .map(([, alike]) => ({ alike, cell: cellOf(alike[0]!) }))
+    .sort((a, b) => outcomes.indexOf(a.cell.outcome) - outcomes.indexOf(b.cell.outcome))
+    .flatMap(({ alike, cell }) => {
+      const key = `headline.outcome.${cell.outcome}${cell.shortMs === null ? '' : '.short'}`
+      const shortestMs = Math.min(...alike.map((row) => cellOf(row).shortMs ?? 0))
+      const isUnanimous = alike.every((row) => Object.values(cellOf(row).counts).filter(Boolean).length === 1)
+      const values = {
+        what: w.words(key, { time: measureValue('lostMs', shortestMs) }),
+        runs: isUnanimous ? 'all' : 'most',
+      }
+      return w.about(alike, 'headline.outcome', values, isLasting(cell) ? 'warning' : undefined)
+    })
 }
 
 /** A row that blocks in one run must not be named together with one that blocks in all. */
@@ -92,42 +102,31 @@ function blocksOften({ ranked, rows }: Comparison): (row: ComparisonRow) => bool
 }
 
 /** Without it, a row that risks its data would seem to be simply better. Empty if no such row is ahead. */
-function riskSentence(w: RowWording, standings: readonly Standing[]): Sentence[] {
+function riskSentence(w: RowWording, differences: readonly Difference[]): Sentence[] {
   const { ranked, rows } = w.comparison
-  const ahead = standings.flatMap(({ rows: own, better, worse }) => [
-    ...better,
-    ...(worse.length > 0 ? own : []),
-  ])
+  const ahead = differences[0]?.better ?? []
   const risky = ranked.filter((row) => rows[row]!.guarantee === 'none' && ahead.includes(row))
   const hasSafeRow = ranked.some((row) => !['none', 'beyond', 'no-data', null].includes(rows[row]!.guarantee))
   if (risky.length === 0 || !hasSafeRow) return []
   return w.say('notSeen', { rows: w.scope(firstOf(w, risky), { isNamed: true }) })
 }
 
-function stopsOften({ stopped, runs }: ComparisonRow): boolean {
-  return stopped !== null && stopped.runs >= stoppedShareMin * runs
-}
-
 /** The first of these rows, as many as a short sentence can name. */
-function firstOf(w: RowWording, selected: readonly number[], count = namedMax): readonly number[] {
+function firstOf(w: RowWording, selected: readonly number[]): readonly number[] {
   return selected.slice(
     0,
-    hasListableRows(selected.slice(0, 1).map((row) => w.comparison.rows[row]!)) ? count : 1,
+    hasListableRows(selected.slice(0, 1).map((row) => w.comparison.rows[row]!)) ? namedMax : 1,
   )
 }
 
 function onlyRow(w: RowWording): Sentence[] {
   const [row] = w.active as [number]
-  const { runs, damaged, undecided, damage, mean } = w.comparison.rows[row]!
+  const { runs, damaged, undecided, damage } = w.comparison.rows[row]!
   const what =
     damage === null ? '' : w.words(`headline.damage.${damage.runs < damaged ? 'any' : damage.kind}`)
-  const data =
-    damaged > 0
-      ? w.say('headline.single', { what, count: damaged, runs }, 'bad')
-      : w.say(undecided > 0 ? 'headline.undecided' : 'single.safe', { runs })
-  const service =
-    mean.availability === null ? [] : w.say('single.service', { what: w.clause('availability', [row]) })
-  return [...data, ...service]
+  return damaged > 0
+    ? w.say('headline.single', { what, count: damaged, runs }, 'bad')
+    : w.say(undecided > 0 ? 'headline.undecided' : 'single.safe', { runs })
 }
 
 /** `ranked` begins with the own row, and so does the side of the sentence that it is on. */
@@ -165,47 +164,14 @@ function contrast(
   return w.say('headline.damaged', values, 'warning')
 }
 
-function sameServiceSentence(w: RowWording): Sentence[] {
-  const { ranked, rows } = w.comparison
-  const [low, high] = extent(ranked, (row) => rows[row]!.mean.availability!) as [number, number]
-  const named = ranked.length > namedMax + 1 || !hasListableRows(rows) ? null : ranked
-  const scope =
-    named === null ? w.scope(ranked) : w.scope(named, { isNamed: true, conjunction: 'story.list.last' })
-  const isClose = !isLarge('availability', low, high) || high - low < 2 * ruleOf('availability').gapMin
-  return w.say(isClose ? 'headline.same' : 'headline.unclear', { rows: scope })
-}
-
-function standingSentence(w: RowWording, standing: Standing, before: Standing | undefined): Sentence[] {
-  const { measure, rows, better, worse, isBetween } = standing
+function differenceSentence(w: RowWording, { measure, worse, better }: Difference): Sentence[] {
   const key = measure === 'amount' ? w.comparison.damage! : measure === 'staleReads' ? 'reads' : measure
   const part = (name: string): string => w.words(`headline.measure.${key}`, { part: name })
-  const form = formOf(standing)
-  const scope = (selected: readonly number[], isLater: boolean): string =>
-    selected.length === 0
-      ? 'none'
-      : w.scope(firstOf(w, selected, form === 'both' ? 1 : namedMax), { isNamed: true, isLater })
   const values = {
-    rows: scope(rows, false),
+    rows: w.scope(firstOf(w, worse), { isNamed: true }),
     subject: part('subject'),
-    good: part('better'),
     what: part('worse'),
-    better: scope(better, true),
-    worse: scope(worse, true),
-    own: scope(isBetween ? w.comparison.ranked.slice(0, 1) : [], true),
+    better: w.scope(firstOf(w, better), { isNamed: true, isLater: true }),
   }
-  const forms = [form, before && formOf(before)]
-  const isTradeOff =
-    before?.rows.join() === rows.join() && forms.includes('better') && forms.includes('worse')
-  return w.say(
-    `headline.${form}${isTradeOff ? '.but' : ''}`,
-    values,
-    better.length > 0 ? 'warning' : undefined,
-  )
-}
-
-/** How the own row compares with the others that the sentence names. */
-function formOf({ better, worse, isBetween }: Standing): 'better' | 'worse' | 'both' | 'between' {
-  if (isBetween) return 'between'
-  if (better.length === 0) return 'better'
-  return worse.length === 0 ? 'worse' : 'both'
+  return w.say('headline.worse', values, 'warning')
 }

@@ -1,7 +1,7 @@
 /** The curves of a comparison: those of one run, reduced to what a row draws, and their means over a row's runs. */
 import { max, mean } from 'd3-array'
 import type { Experiment } from '../experiment/experiment.ts'
-import { lengthUs, union } from '../measure/availability/spans.ts'
+import { union } from '../measure/availability/spans.ts'
 import { coarsened, meanStep, type Step } from '../measure/curves/steps.ts'
 import type { Measures } from '../measure/measures.ts'
 import type { Verdict } from '../model/verdict.ts'
@@ -10,7 +10,7 @@ import { isSafetyCheck } from '../narrative/result/data-answer.ts'
 import type { DataAnswer } from '../narrative/result/result.ts'
 
 /** All values are shares, from 0 to 1. */
-interface Curves {
+export interface RunCurves {
   readonly endUs: number
   /** The share of the asking clients that are served on time. */
   readonly served: readonly Step[]
@@ -22,16 +22,9 @@ interface Curves {
   readonly wrongUs: readonly number[]
 }
 
-export interface RunCurves extends Curves {
-  /** The length of the longest outage, or 0. */
-  readonly outageUs: number
-}
-
-export interface MeanCurves extends Curves {
+export interface MeanCurves extends RunCurves {
   /** The number of runs that the means are over. */
   readonly runs: number
-  /** The runs that had an outage, and the mean of their longest ones. */
-  readonly outage: { readonly runs: number; readonly meanUs: number } | null
 }
 
 /** A campaign has curves for this many of its first seeds. More would not change their look. */
@@ -79,7 +72,6 @@ export function runCurves({ experiment, measures, verdicts, data }: ChartedRun):
     consistent: reduced(reads?.right.length ? reads.right : untilViolation, endUs),
     faulty: reduced([{ fromUs: 0, value: 0 }, ...faulty], endUs),
     wrongUs: stride === 0 && isDamaged ? [violatedUs] : wrongReadsUs.filter((_, i) => i % stride === 0),
-    outageUs: max(measures.outages, lengthUs) ?? 0,
   }
 }
 
@@ -90,7 +82,6 @@ export function meanCurves(runs: readonly RunCurves[]): MeanCurves | null {
   // A move that waits makes its run longer than the others.
   const meanOf = (name: 'served' | 'consistent' | 'faulty'): Step[] =>
     reduced(meanSteps(runs.map((run) => [...run[name], { fromUs: run.endUs, value: null }])), endUs)
-  const outagesUs = runs.map(({ outageUs }) => outageUs).filter(Boolean)
   return {
     runs: runs.length,
     endUs,
@@ -98,7 +89,6 @@ export function meanCurves(runs: readonly RunCurves[]): MeanCurves | null {
     consistent: meanOf('consistent'),
     faulty: meanOf('faulty'),
     wrongUs: runs.flatMap(({ wrongUs }) => wrongUs),
-    outage: outagesUs.length === 0 ? null : { runs: outagesUs.length, meanUs: mean(outagesUs)! },
   }
 }
 

@@ -14,6 +14,7 @@ import type { WorkloadId } from '../model/operation.ts'
 import { linkConditions } from '../moves/links.ts'
 import { leftOutMoves, missedList, scheduledMoveName } from './missed-moves.ts'
 import { faultByRole } from '../narrative/move-by-role.ts'
+import { completeConfig, type ProtocolInfo } from '../protocol/contract.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { MoveRow } from '../trace/move-row.ts'
@@ -22,6 +23,11 @@ export interface RowSetup {
   readonly nodes: number
   readonly clients: number
   readonly workload: WorkloadId
+  readonly protocol: string
+  /** What the system is for. Only systems with the same job are ranked. */
+  readonly job: string
+  /** Its first setting after which a silent node is presumed failed, if it has one. */
+  readonly timeout: { readonly name: string; readonly ms: number } | null
   /** The name of each fault, without a capital: `crash of the coordinator, when a decision is on disk`. */
   readonly hits: readonly CatalogueText[]
   /** The indexes of the hits whose nodes the notes name. */
@@ -35,6 +41,16 @@ export interface RowSetup {
 /** If a larger share of a row's runs miss a fault, its figures mix two experiments. */
 const missedShareMax = 0.1
 
+/** By the kind of request, or else by the family. All others keep copies of the same data. */
+const jobs: { readonly [kind in WorkloadId | ProtocolInfo['family']]?: string } = {
+  decree: 'decides',
+  log: 'publishes',
+  'atomic-commitment': 'commits',
+  'partitioned-data': 'spreads',
+  locks: 'locks',
+  detection: 'detects',
+}
+
 export function rowSetupOf({ experiment, notes, notedNodes, exclusion }: AdaptedExperiment): RowSetup {
   const { nodes, workload, faults, deeds = [] } = experiment
   const conditions = linkConditions(experiment)
@@ -45,7 +61,23 @@ export function rowSetupOf({ experiment, notes, notedNodes, exclusion }: Adapted
     const names = namesIn(withoutMeaning(fault)).filter((name) => fault.roles?.[name] === undefined)
     return names.length > 0 && names.every((name) => notedNodes.includes(name)) ? i : []
   })
-  return { nodes, clients: workload.clients, workload: workload.kind, hits, notedHits, notes, exclusion }
+  const [name] = info.faultModel.timeouts ?? []
+  const config = completeConfig(info.configFields, experiment.config)
+  const system = {
+    protocol: experiment.protocol,
+    job: jobs[workload.kind] ?? jobs[info.family] ?? 'copies',
+    timeout: name === undefined ? null : { name, ms: Number(config[name]) },
+  }
+  return {
+    nodes,
+    clients: workload.clients,
+    workload: workload.kind,
+    ...system,
+    hits,
+    notedHits,
+    notes,
+    exclusion,
+  }
 }
 
 /** `4 nodes, 2 clients, transfers`. */

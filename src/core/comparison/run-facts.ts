@@ -15,6 +15,7 @@ import { namedTargets } from '../model/fault.ts'
 import { hasMeaning, type ScheduledMove } from '../model/meaning.ts'
 import { linkConditions, linkIdsAmong } from '../moves/links.ts'
 import type { MoveRow } from '../trace/move-row.ts'
+import { runOutcome } from './outcome.ts'
 import { missedMoves } from './row-setup.ts'
 
 /** `experiment` is the run's own, with the faults that triggers added. `rows` are those of its moves. */
@@ -37,6 +38,7 @@ export function runFacts(
     ...unreachedFaults(experiment.faults, measures.faults).map(({ kind, atMs }) => ({ kind, atMs })),
   ]
   const outage = measures.outages.at(-1)
+  const outcome = runOutcome(experiment, measures)
   const isCut = cutsLeader(experiment, measures)
   return {
     data: dataOf(answer, measures),
@@ -49,6 +51,7 @@ export function runFacts(
     ...(missed.length > 0 && { missedMoves: missed }),
     ...(ineffective.length > 0 && { ineffective }),
     ...(outage?.isOpen === true && neverRecovered(measures) && { finalOutageMs: lengthUs(outage) / 1000 }),
+    ...(outcome !== null && { outcome }),
     ...(isCut !== null && { leaderCuts: Number(isCut) }),
     ...(answer.state === 'unknown' && { doubt: answer.detail ?? answer.lead }),
   }

@@ -12,6 +12,8 @@ import { hasMessage } from '../text/catalogue.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { formatKey, formatText } from '../text/format.ts'
 import type { Language } from '../text/language.ts'
+import { faultColumnTitle } from './fault-label.ts'
+import { faultPath } from './ready-faults.ts'
 
 export interface RowSetting {
   readonly path: string
@@ -40,6 +42,7 @@ const titleKeys: ReadonlyMap<string, string> = new Map([
   ['protocol', 'comparison.setting.protocol'],
   ['nodes', 'comparison.setting.nodes'],
   ['placement', 'comparison.setting.placement'],
+  [faultPath, 'comparison.table.fault'],
   ['loss', 'comparison.setting.loss'],
   ['delay', 'comparison.setting.delay'],
   ['latency', 'editor.latency'],
@@ -186,6 +189,10 @@ function plainLabel(
     change: upperInitial(phrase),
   })
   const id = typeof value === 'string' ? value : JSON.stringify(value)
+  if (path === faultPath) {
+    const name = faultColumnTitle(id, experiment, language)
+    return { name, gloss: '', phrase: quoted(name), isName: true, change: name }
+  }
   if (path === 'protocol') {
     const system = withProtocol(experiment, id)
     const info = findProtocolInfo(system)

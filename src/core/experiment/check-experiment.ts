@@ -24,7 +24,7 @@ export interface ExperimentCheckOptions {
    * described as a stale read.
    */
   readonly measured?: boolean | undefined
-  /** Default: true. False keeps every metric, but not the series of throughput and latency, the Quorum track or the clients' causes. */
+  /** Default: true. False keeps every metric, but not the series of latency, the Quorum track or the clients' causes. */
   readonly charted?: boolean
   /** Called for every event, in order. An exception ends the run like a failed assertion. */
   readonly onEvent?: (event: TraceEvent) => void

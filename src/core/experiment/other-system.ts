@@ -13,7 +13,7 @@ const commonNodeCount = 5
 
 /**
  * After a sandbox, the system gets its own sandbox's settings, and otherwise its defaults. It keeps the kind of request if it
- * serves that, and always the rate. The moves stay as they are.
+ * serves that, and always the clients and their rate. The moves stay as they are.
  */
 export function withSystem(experiment: Experiment, info: ProtocolInfo): Experiment {
   const { code: _code, secret: _secret, ...rest } = experiment
@@ -88,6 +88,8 @@ function workloadOf(experiment: Experiment, own: WorkloadSettings, info: Protoco
     policy: declarations.some(({ policy }) => policy) ? own.policy : workload.policy,
     targeting: declarations.some(({ targeting }) => targeting) ? own.targeting : workload.targeting,
   }
-  if (info.workloads.includes(workload.kind)) return { ...workload, ...clients }
-  return { ...own, ...clients, ratePerSecond: workload.ratePerSecond }
+  // A single register cannot be spread over nodes.
+  const needsKeys = workload.kind === 'register' && (declarations[1]!.keys ?? 1) > 1
+  if (info.workloads.includes(workload.kind) && !needsKeys) return { ...workload, ...clients }
+  return { ...own, ...clients, clients: workload.clients, ratePerSecond: workload.ratePerSecond }
 }

@@ -66,3 +66,14 @@ export function withChangesExpanded(
     setting.path === changesPath ? changesOf(String(setting.value)) : setting,
   )
 }
+
+/** The path of a setting that only the rows of one system get: `raft:config.electionTimeoutMs`. */
+export function systemSettingPath(protocol: string, path: string): string {
+  return `${protocol}:${path}`
+}
+
+/** Null for the path of a setting that all rows get. */
+export function systemSettingOf(path: string): { readonly protocol: string; readonly path: string } | null {
+  const [, protocol, rest] = /^([\w-]+):(.+)$/.exec(path) ?? []
+  return protocol === undefined ? null : { protocol, path: rest! }
+}

@@ -459,7 +459,7 @@ class RunMeter implements Meter {
     this.#okInTime++
     this.#latency.add(latencyUs)
     this.#sites.acknowledged(client, latencyUs)
-    if (this.#isCharted) this.#windows.acknowledged(latencyUs)
+    this.#windows.acknowledged(this.#isCharted ? latencyUs : null)
   }
 
   #onNoted(event: EventOf<'noted'>): void {

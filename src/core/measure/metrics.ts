@@ -203,6 +203,7 @@ const table = {
   max: { ...latencyMetric('max'), isRelevant: hasLatency },
   meanRate: {
     ...loadMetric('perSecond', ({ throughputPerSecond }) => throughputPerSecond),
+    campaignKey: 'throughputPerSecond',
     labKey: 'throughputPerSecond',
     labDefault: 0,
   },
@@ -227,6 +228,7 @@ const table = {
   leaderChanges: {
     topic: 'cost',
     unit: 'count',
+    campaignKey: 'leaderChanges',
     read: ({ leaderChanges }) => leaderChanges,
     isRelevant: ({ leaders, hasNoElections }) => leaders.length > 0 && hasNoElections !== true,
   },

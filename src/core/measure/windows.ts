@@ -19,6 +19,7 @@ export class Windows {
   readonly #closed: WindowFigures[] = []
   readonly #bins = new LatencyBins()
   #latenciesUs: number[] = []
+  #count = 0
 
   constructor(windowUs: number) {
     this.#windowUs = windowUs
@@ -29,10 +30,14 @@ export class Windows {
     while ((this.#closed.length + 1) * this.#windowUs <= nowUs) {
       this.#closed.push(this.#current(this.#windowUs))
       this.#latenciesUs = []
+      this.#count = 0
     }
   }
 
-  acknowledged(latencyUs: number): void {
+  /** With null, the operation is only counted. */
+  acknowledged(latencyUs: number | null): void {
+    this.#count++
+    if (latencyUs === null) return
     this.#latenciesUs.push(latencyUs)
     this.#bins.add(this.#closed.length, latencyUs)
   }
@@ -64,7 +69,7 @@ export class Windows {
     const percentile = (fraction: number): number | null =>
       sorted.length === 0 ? null : sorted[Math.ceil(fraction * sorted.length) - 1]! / 1000
     return {
-      throughput: (sorted.length * 1_000_000) / lengthUs,
+      throughput: (this.#count * 1_000_000) / lengthUs,
       p50: percentile(0.5),
       p95: percentile(0.95),
       p99: percentile(0.99),

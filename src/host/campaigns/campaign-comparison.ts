@@ -4,12 +4,14 @@ import { UserError } from '../../contract/user-error.ts'
 import { withMissedMoves } from '../../core/comparison/row-setup.ts'
 import type { ComparedRun, RunFacts } from '../../core/comparison/compared-run.ts'
 import { compareRows, type Comparison, type RowInput } from '../../core/comparison/comparison.ts'
+import { compareColumns } from '../../core/comparison/fault-columns.ts'
+import { faultPath } from '../../core/comparison/ready-faults.ts'
 import { assumptionOf, checksFreshness } from '../../core/comparison/guarantees.ts'
 import { ownValue } from '../../core/comparison/own-value.ts'
 import { systemOf } from '../../core/comparison/setting-label.ts'
 import { hasRejectedCas, noCasSetting } from '../../core/experiment/shared-workload.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { withChangesExpanded } from '../../core/experiment/setting-value.ts'
+import { systemSettingOf, withChangesExpanded } from '../../core/experiment/setting-value.ts'
 import { workloadIds } from '../../core/model/operation.ts'
 import { isSafetyCheck } from '../../core/narrative/result/data-answer.ts'
 import type { CampaignFile, StoredSeedResult } from './campaign-file.ts'
@@ -17,35 +19,46 @@ import { cellSettingsOf, cellsOf, type Cell } from './cells.ts'
 
 export function campaignComparison(file: CampaignFile): Comparison {
   const { plan } = file
-  const plainRows = cellSettingsOf(plan).map((settings, cell) => ({
+  const cells = knownCellsOf(plan)
+  const omitsCas = (cell: number): boolean => plan.omitsCas === true || cells[cell]?.omitsCas === true
+  const cellSettings = cellSettingsOf(plan)
+  const plainRows = cellSettings.map((settings, cell) => ({
     // A setting with one value tells no row from another.
-    settings: settings.filter((_, axis) => plan.grid[axis]!.values.length > 1),
+    settings: settings.filter(({ path }, axis) => path !== faultPath && plan.grid[axis]!.values.length > 1),
     problem: file.problems.get(cell) ?? null,
-    rejectsOperations: plan.omitsCas !== true && rejectsCas(plan, settings),
-    limitsWorkload: plan.omitsCas === true && rejectsCas(plan, settings),
+    rejectsOperations: !omitsCas(cell) && rejectsCas(plan, settings),
+    limitsWorkload: omitsCas(cell) && rejectsCas(plan, settings),
     ...(plan.omitsMoves === true && { omitsMoves: true }),
-    isOwn: settings.every(({ path, value }) => ownValue(plan.experiment, path) === value),
+    isOwn: settings.every(
+      ({ path, value }) =>
+        path === faultPath || systemSettingOf(path) !== null || ownValue(plan.experiment, path) === value,
+    ),
     assumption: assumptionOf(systemOf(plan.experiment, settings)),
     checksFreshness: checksFreshness(withWorkload(systemOf(plan.experiment, settings), settings)),
     runs: file.seedsOf(cell).map(comparedRunOf),
   }))
-  const cells = adaptedCellsOf(plan)
   const rows = plainRows.map((row, cell) => withSetup(row, cells[cell], plan))
-  return compareRows(rows)
+  const faults = cellSettings.flatMap((settings) => settings.filter(({ path }) => path === faultPath))
+  return faults.length === 0
+    ? compareRows(rows)
+    : compareColumns(
+        rows,
+        faults.map(({ value }) => String(value)),
+      )
 }
 
-const adaptedCells = new WeakMap<CampaignPlan, readonly Cell[]>()
+const knownCells = new WeakMap<CampaignPlan, readonly Cell[]>()
 
-/** Empty without `byMeaning`, and if this build cannot run the plan. */
-function adaptedCellsOf(plan: CampaignPlan): readonly Cell[] {
-  if (plan.byMeaning === true && !adaptedCells.has(plan))
+/** Empty if this build cannot run the plan. */
+function knownCellsOf(plan: CampaignPlan): readonly Cell[] {
+  if (!knownCells.has(plan))
     try {
-      adaptedCells.set(plan, cellsOf(plan))
+      knownCells.set(plan, cellsOf(plan))
     } catch (error) {
       if (!(error instanceof UserError)) throw error
-      adaptedCells.set(plan, [])
+      knownCells.set(plan, [])
     }
-  return adaptedCells.get(plan) ?? []
+  return knownCells.get(plan) ?? []
 }
 
 function withSetup(row: RowInput, cell: Cell | undefined, { swarm, generator }: CampaignPlan): RowInput {

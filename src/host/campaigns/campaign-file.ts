@@ -40,6 +40,7 @@ const factColumns = [
   'finalOutageMs',
   'leaderCuts',
   'curves',
+  'outcome',
 ] as const satisfies (keyof RunFacts)[]
 
 /** The reasons why cells cannot be run, by the number of the cell. */
@@ -326,15 +327,15 @@ function factValue(fact: RunFacts[keyof RunFacts]): SqlValue {
 
 function factsOf(values: readonly (SqlValue | undefined)[]): Pick<SeedResult, 'facts'> {
   if (values[0] === null) return {}
-  const { missedMoves, doubt, ineffective, finalOutageMs, leaderCuts, curves, ...plain } = Object.fromEntries(
-    factColumns.map((name, i) => [name, values[i]]),
-  )
+  const { missedMoves, doubt, ineffective, finalOutageMs, leaderCuts, curves, outcome, ...plain } =
+    Object.fromEntries(factColumns.map((name, i) => [name, values[i]]))
   const facts = {
     ...plain,
     ...(typeof missedMoves === 'string' && { missedMoves: JSON.parse(missedMoves) as unknown }),
     ...(finalOutageMs !== null && { finalOutageMs }),
     ...(leaderCuts !== null && { leaderCuts }),
     ...(typeof doubt === 'string' && { doubt: JSON.parse(doubt) as unknown }),
+    ...(typeof outcome === 'string' && { outcome: JSON.parse(outcome) as unknown }),
     ...(typeof curves === 'string' && { curves: JSON.parse(curves) as unknown }),
     ...(typeof ineffective === 'string' && { ineffective: JSON.parse(ineffective) as unknown }),
   }

@@ -13,7 +13,9 @@ import { conclusionOf } from '../../core/comparison/conclusion.ts'
 import type { SampleRun } from '../../core/comparison/sample-run.ts'
 import { rowLabel, settingTitle } from '../../core/comparison/setting-label.ts'
 import { variedExperiment } from '../../core/comparison/overwriting-moves.ts'
-import { withChangesExpanded } from '../../core/experiment/setting-value.ts'
+import { faultColumnTitle } from '../../core/comparison/fault-label.ts'
+import { faultPath, ownMoves } from '../../core/comparison/ready-faults.ts'
+import { systemSettingOf, withChangesExpanded } from '../../core/experiment/setting-value.ts'
 import { violationLabel } from '../../core/narrative/violation-label.ts'
 import { intervalText, measureTables } from '../../core/measure/campaign-tables.ts'
 import { campaignMetrics, siteMeasures, type CampaignMeasure } from '../../core/measure/metric-keys.ts'
@@ -94,7 +96,7 @@ function campaignReport(
   const names = comparison.rows.map(({ settings }) => rowLabel(experiment, settings, language))
   const conclusion = conclusionOf(comparison, experiment, language)
   const varied = plan.grid
-    .filter(({ values }) => values.length > 1)
+    .filter(({ path, values }) => values.length > 1 && path !== faultPath)
     .map(({ path }) => settingTitle(experiment, path, language))
   const warnings = [
     ...(result.runs < result.of ? [say('campaign.stopped', { done: result.runs, of: result.of })] : []),
@@ -104,12 +106,17 @@ function campaignReport(
     experiment.name,
     readPresets(() => undefined),
   )
-  const headings = names.map(({ name, gloss, fullName = name }) =>
+  const rowHeadings = names.map(({ name, gloss, fullName = name }) =>
     varied.length > 1 ? `${name}, ${gloss}` : fullName,
   )
+  const headings = rowHeadings.map((heading, cell) => {
+    const column = comparison.columns?.find(({ cells }) => cells.includes(cell))
+    return column ? `${heading} · ${faultColumnTitle(column.fault, experiment, language)}` : heading
+  })
+  const distinct = [...new Set(rowHeadings)]
   const listed = [
-    ...headings.slice(0, drawnRowsMax),
-    ...(headings.length > drawnRowsMax ? [say('deed.more', { count: headings.length - drawnRowsMax })] : []),
+    ...distinct.slice(0, drawnRowsMax),
+    ...(distinct.length > drawnRowsMax ? [say('deed.more', { count: distinct.length - drawnRowsMax })] : []),
   ]
   const differences =
     varied.length === 0
@@ -147,7 +154,8 @@ function campaignReport(
         },
         language,
       ),
-      happened: sampleAnswers(samples, headings, language),
+      // In a table, each cell has its own reason.
+      happened: comparison.columns === undefined ? sampleAnswers(samples, headings, language) : [],
       checks: [
         ...(violations.length > 0
           ? violations
@@ -258,13 +266,17 @@ function setupBlock(
   ).map(({ path }) => (path === 'placement' ? 'nodes' : path))
   const hasOwnSystem = !paths.includes('protocol')
   const isShared = ({ topic, path }: Fact): boolean =>
-    (hasOwnSystem || (topic !== 'system' && topic !== 'bug')) &&
+    (hasOwnSystem ||
+      (topic !== 'system' && topic !== 'bug' && path !== 'nodes' && path !== 'workload.kind')) &&
     !paths.some((varied) => `${varied}.`.startsWith(`${path}.`))
+  const faults = grid.find(({ path }) => path === faultPath)?.values
   const run = {
     runs: say('comparison.report.runs', { count: result.runs }),
-    durationSeconds: say('outline.fact.each', {
-      seconds: Math.round(1000 * experiment.durationSeconds) / 1000,
-    }),
+    durationSeconds:
+      faults === undefined &&
+      say('outline.fact.each', {
+        seconds: Math.round(1000 * experiment.durationSeconds) / 1000,
+      }),
     seed: say('outline.fact.seeds', { from: seeds.from, to: seeds.upTo }),
     deadlineMs:
       result.deadlineMs !== null &&
@@ -276,7 +288,7 @@ function setupBlock(
     ...Object.entries(run).flatMap(([path, text]): Fact[] => (text ? [{ topic: 'run', path, text }] : [])),
   ]
   const fixed = grid.flatMap(({ path, values }): Fact[] =>
-    values.length === 1
+    values.length === 1 && path !== faultPath && systemSettingOf(path) === null
       ? [
           {
             topic: 'system',
@@ -302,7 +314,14 @@ function setupBlock(
     ...row(say('outline.row.differs'), differences),
     ...row(rowLabel(experiment, [], language).name, factsText(own)),
     ...row(say('chart.row.faults'), isRandom ? say('campaign.randomFaults') : null),
-    ...(steps.length === 0 && (isRandom || paths.includes('loss') || paths.includes('delay'))
+    ...row(
+      say('comparison.table.fault'),
+      faults
+        ?.map((fault) => faultColumnTitle(String(fault), experiment, language))
+        .join(say('result.separator')) ?? null,
+    ),
+    ...(faults?.includes(ownMoves) === false ||
+    (steps.length === 0 && (isRandom || paths.includes('loss') || paths.includes('delay')))
       ? []
       : stepRows(steps, language)),
   ]

@@ -10,6 +10,9 @@ import type {
 import type { Comparison } from '../../core/comparison/comparison.ts'
 import { variedExperiment } from '../../core/comparison/overwriting-moves.ts'
 import { conclusionOf, conclusionText } from '../../core/comparison/conclusion.ts'
+import type { CellOutcome } from '../../core/comparison/outcome.ts'
+import { outcomeText } from '../../core/comparison/outcome-text.ts'
+import { faultPath, noLeaderKey, ownMoves } from '../../core/comparison/ready-faults.ts'
 import { noCasSetting } from '../../core/experiment/shared-workload.ts'
 import { changesPath, changeTexts } from '../../core/experiment/setting-value.ts'
 import type { Language } from '../../core/text/language.ts'
@@ -26,6 +29,14 @@ export function campaignReport(
   language: Language,
   commandText: (args: readonly string[]) => string,
 ) {
+  const keyOf = (settings: readonly Setting[]): string => settings.map(settingText).join()
+  const limited = new Set(
+    result.cells.filter((_, i) => comparison.rows[i]?.limitsWorkload).map(({ settings }) => keyOf(settings)),
+  )
+  const commandOf = (settings: readonly Setting[], seed: number): string => {
+    const omitsCas = plan.omitsCas === true || limited.has(keyOf(settings))
+    return commandText(runArguments({ ...plan, omitsCas }, withDeadline(settings, result), seed))
+  }
   const describeGroup = ({ check, rule, promised, sentence, runs, seeds, first }: ViolationGroup) => ({
     check,
     rule,
@@ -34,20 +45,23 @@ export function campaignReport(
     sentence: formatText(sentence, language),
     runs,
     seeds,
-    open: commandText(runArguments(plan, withDeadline(first.settings, result), first.seed)),
+    open: commandOf(first.settings, first.seed),
   })
   const cells = result.cells.map(({ settings, problem, violations, ...cell }, index) => ({
     ...cell,
     ...setupJson(comparison.rows[index]?.setup, language),
     ...(problem !== undefined && { problem: formatText(problem, language) }),
-    settings: Object.fromEntries(settings.map(({ path, value }) => [path, value])),
+    ...outcomeJson(comparison.rows[index]?.outcome ?? null, settings, language),
+    settings: Object.fromEntries(
+      settings.filter(({ path }) => path !== faultPath).map(({ path, value }) => [path, value]),
+    ),
     violations: violations.map(describeGroup),
-    open: commandText(runArguments(plan, withDeadline(settings, result), plan.seeds.from)),
+    open: commandOf(settings, plan.seeds.from),
   }))
   // One row per data point, as plotting tools expect.
   const measures = campaignMeasures.flatMap((measure) =>
-    cells.flatMap(({ settings, measures: { [measure]: interval } }) =>
-      interval === null ? [] : [{ measure, settings, ...interval }],
+    cells.flatMap(({ settings, fault, measures: { [measure]: interval } }) =>
+      interval === null ? [] : [{ measure, settings, ...(fault !== ownMoves && { fault }), ...interval }],
     ),
   )
   const conclusion = conclusionJson(comparison, plan, language)
@@ -58,6 +72,18 @@ export function campaignReport(
     groups: result.groups.map(describeGroup),
     measures,
     cells,
+  }
+}
+
+/** `outcome` is null if the cell was not tried, or fails without its fault. */
+function outcomeJson(cell: CellOutcome | null, settings: readonly Setting[], language: Language) {
+  const tried = cell?.unfit === null ? cell : null
+  return {
+    fault: String(settings.find(({ path }) => path === faultPath)?.value ?? ownMoves),
+    outcome: tried?.outcome ?? null,
+    failedShare: tried?.failedShare ?? null,
+    outcomeText: cell && formatText(outcomeText(cell), language),
+    reason: tried?.reason ? formatText(tried.reason, language) : null,
   }
 }
 
@@ -80,10 +106,10 @@ function conclusionJson(comparison: Comparison, { experiment }: CampaignPlan, la
   return { text, differences: comparison.differences }
 }
 
-/** Why cells cannot be run, each with its settings. */
+/** Why cells cannot be run, each with its settings. A ready fault that does not apply to a system is no mistake. */
 export function cellProblems({ cells }: CampaignResult): CatalogueText[] {
   return cells.flatMap(({ settings, problem }) =>
-    problem === undefined ? [] : problemInCell(problem, settings),
+    problem === undefined || problem.key === noLeaderKey ? [] : problemInCell(problem, settings),
   )
 }
 
@@ -121,3 +147,7 @@ function runArguments(plan: CampaignPlan, settings: readonly Setting[], seed: nu
 }
 
 export type CampaignReport = ReturnType<typeof campaignReport>
+
+export function isFaultTable({ cells }: CampaignReport): boolean {
+  return cells.some(({ fault }) => fault !== ownMoves)
+}

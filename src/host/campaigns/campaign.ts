@@ -14,6 +14,7 @@ import { canonicalJson } from '../../core/base/canonical-json.ts'
 import { hashOf } from '../../core/base/hash.ts'
 import type { Json } from '../../core/base/json.ts'
 import type { Comparison } from '../../core/comparison/comparison.ts'
+import { faultPath } from '../../core/comparison/ready-faults.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import { loadCode } from '../../drivers/code/load-code.ts'
@@ -22,7 +23,7 @@ import { cellsCsv, runsCsv } from './campaign-csv.ts'
 import { CampaignFile, type CellProblems } from './campaign-file.ts'
 import { campaignResult } from './campaign-result.ts'
 import { cellBaselines, type CellBaselines } from './cell-baselines.ts'
-import { cellsOf, runCountOf, seedExperiment, withSharedWorkload, type Cell } from './cells.ts'
+import { cellsOf, runCountOf, seedExperiment, newCells, type Cell } from './cells.ts'
 import { distribute, type PoolOptions } from './worker-pool.ts'
 import { isCharted, seedResult } from './seed-result.ts'
 import { settingText } from '../experiments/setting-text.ts'
@@ -82,13 +83,13 @@ export class Campaign {
 
   /** Creates a campaign. With a `path` it is stored there and can be resumed; with null it is kept in memory only. */
   static create(given: CampaignPlan, path: string | null): Campaign {
-    const { plan, cells } = withSharedWorkload(given)
+    const { plan, cells } = newCells(given)
     return new Campaign(CampaignFile.create(path, plan, buildId(), problemsOf(cells)), cells)
   }
 
   /** Replaces the campaign in the file. The old one is kept if the plan is refused or cannot be written. */
   static replace(given: CampaignPlan, path: string): Campaign {
-    const { plan, cells } = withSharedWorkload(given)
+    const { plan, cells } = newCells(given)
     return new Campaign(CampaignFile.replace(path, plan, buildId(), problemsOf(cells)), cells)
   }
 
@@ -190,20 +191,22 @@ export class Campaign {
   }
 
   /**
-   * One seed of each of the first cells, if it has finished. Another build's are left out, since they could
+   * One seed of each of the first cells, if it has finished; none for a table of faults. Another build's are left out, since they could
    * contradict its figures. `result` is the campaign's, whose file may be closed.
    */
   sampleExperiments(
     { cells, otherBuild }: CampaignResult,
     cut?: Comparison['leaderCut'],
   ): (Experiment | null)[] {
-    const { seeds, cutsLeader } = this.plan
+    const { seeds, grid, cutsLeader } = this.plan
     const seed =
       cutsLeader === undefined || cut === undefined ? seeds.from : cutsLeader ? cut.seed : cut.otherSeed
-    return cells.slice(0, otherBuild ? 0 : sampledCellsMax).map(({ settings, runs, measures }) =>
-      // A run without metrics never finished, and would not now.
-      runs === 0 || measures.dataSafe?.runs !== runs ? null : this.experimentOf(settings, seed),
-    )
+    return cells
+      .slice(0, otherBuild || grid.some(({ path }) => path === faultPath) ? 0 : sampledCellsMax)
+      .map(({ settings, runs, measures }) =>
+        // A run without metrics never finished, and would not now.
+        runs === 0 || measures.dataSafe?.runs !== runs ? null : this.experimentOf(settings, seed),
+      )
   }
 
   /** Saves the results so far, so that they survive closing the page. */

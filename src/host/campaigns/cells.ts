@@ -5,6 +5,7 @@ import { validateWith } from '../../contract/guard/validate.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { required } from '../../core/base/assert.ts'
 import { variedExperiment } from '../../core/comparison/overwriting-moves.ts'
+import { faultColumnsMax, faultPath, readyFaultIds } from '../../core/comparison/ready-faults.ts'
 import { shouldOmitCas, withoutCas } from '../../core/experiment/shared-workload.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { changesPath, changeTexts } from '../../core/experiment/setting-value.ts'
@@ -21,6 +22,8 @@ export interface Cell {
   /** Null if the settings give an invalid experiment. */
   readonly experiment: Experiment | null
   readonly problem: CatalogueText | null
+  /** Whether it does without compare-and-set, which its system would reject. */
+  readonly omitsCas?: true
   /** Only the valid cells of a plan with `byMeaning` have it. */
   readonly setup?: RowSetup
 }
@@ -32,6 +35,10 @@ export const cellsMax = 10_000
 export function validatePlan(value: unknown): CampaignPlan {
   const plan = validateWith(campaignGuard, value)
   return { ...plan, experiment: validExperiment(plan.experiment) }
+}
+
+export function eachFaultAxis(experiment: Experiment): GridAxis {
+  return { path: faultPath, values: readyFaultIds(experiment) }
 }
 
 /** The number of runs in a campaign. */
@@ -63,10 +70,20 @@ export function cellsOf(plan: CampaignPlan): Cell[] {
   const cells = cellSettingsOf(plan).map((settings): Cell => {
     try {
       const overrides = settings.flatMap(overridesOf)
-      if (plan.byMeaning !== true)
-        return { settings, experiment: withSettings(simulated, overrides), problem: null }
-      const adapted = withAdaptedSettings(simulated, overrides)
-      return { settings, experiment: adapted.experiment, problem: null, setup: rowSetupOf(adapted) }
+      const adapted = plan.byMeaning === true ? withAdaptedSettings(simulated, overrides) : null
+      const own = adapted?.experiment ?? withSettings(simulated, overrides)
+      const omitsCas = shouldOmitCas(
+        experiment,
+        [own],
+        overrides.map(({ path }) => path),
+      )
+      return {
+        settings,
+        experiment: omitsCas ? withoutCas(own) : own,
+        problem: null,
+        ...(omitsCas && { omitsCas }),
+        ...(adapted !== null && { setup: rowSetupOf(adapted) }),
+      }
     } catch (error) {
       if (!(error instanceof UserError)) throw error
       return { settings, experiment: null, problem: error.sentence }
@@ -79,20 +96,14 @@ export function cellsOf(plan: CampaignPlan): Cell[] {
   return cells.map((cell) => (cell.problem === null ? cell : { ...cell, problem: withoutPath(cell.problem) }))
 }
 
-/** The plan and the cells of a new campaign, whose systems get the operations that all of them serve, and keep their settings. */
-export function withSharedWorkload({ omitsCas: _, omitsMoves: _moves, ...asked }: CampaignPlan): {
+/** The plan and the cells of a new campaign, whose moves do not overwrite its settings. */
+export function newCells({ omitsCas: _, omitsMoves: _moves, ...asked }: CampaignPlan): {
   readonly plan: CampaignPlan
   readonly cells: readonly Cell[]
 } {
   const omitting = { ...asked, omitsMoves: true }
   const given = variedExperiment(omitting) === asked.experiment ? asked : omitting
-  const cells = cellsOf(given)
-  const valid = cells.filter(({ experiment }) => experiment !== null)
-  const variants = valid.map(({ experiment }) => experiment!)
-  const paths = valid.flatMap(({ settings }) => settings.flatMap(overridesOf)).map(({ path }) => path)
-  if (!shouldOmitCas(given.experiment, variants, paths)) return { plan: given, cells }
-  const plan = { ...given, omitsCas: true }
-  return { plan, cells: cellsOf(plan) }
+  return { plan: given, cells: cellsOf(given) }
 }
 
 /** Adds the cell's settings, unless the problem names the only one. */
@@ -119,6 +130,8 @@ function overridesOf(setting: Setting): Override[] {
 function validateAxis({ path, values }: GridAxis, earlierAxes: readonly GridAxis[]): void {
   if (path === 'seed' || path === 'driver')
     throw new UserError(problemAt(path, textFor('campaigns.settingCannotVary')))
+  if (path === faultPath && values.length > faultColumnsMax)
+    throw new UserError(problemAt(path, textFor('comparison.table.tooManyFaults', { max: faultColumnsMax })))
   if (earlierAxes.some((axis) => axis.path === path))
     throw new UserError(problemAt(path, textFor('campaigns.duplicateGridSetting')))
   if (new Set(values.map((value) => JSON.stringify(value))).size < values.length)

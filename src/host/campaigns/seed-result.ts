@@ -4,6 +4,7 @@ import type { CampaignPlan, CellSeed, SeedResult, SeedViolation } from '../../co
 import { runSeed } from '../../core/campaign/seed-runner.ts'
 import { drawnRowsMax } from '../../core/comparison/comparison.ts'
 import { chartedSeedsMax, runCurves } from '../../core/comparison/mean-curves.ts'
+import { faultPath, hasOwnMoves, withoutOwnMoves } from '../../core/comparison/ready-faults.ts'
 import { runFacts } from '../../core/comparison/run-facts.ts'
 import { SuspicionLog } from '../../core/detect/suspicion-log.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
@@ -22,8 +23,9 @@ import type { TraceEvent } from '../../core/trace/event.ts'
 import { laneOf } from '../../core/trace/lane.ts'
 
 /** Only the first seeds of the rows that are drawn get curves, which take time and room. */
-export function isCharted({ seeds }: CampaignPlan, [cell, seed]: CellSeed): boolean {
-  return cell < drawnRowsMax && seed < seeds.from + chartedSeedsMax
+export function isCharted({ seeds, grid }: CampaignPlan, [cell, seed]: CellSeed): boolean {
+  const columns = grid.find(({ path }) => path === faultPath)?.values.length ?? 1
+  return cell < drawnRowsMax * columns && seed < seeds.from + chartedSeedsMax
 }
 
 /** Runs and checks one seed of a campaign without keeping its trace. `baseline` defaults to the experiment's own. A `charted` run has curves. */
@@ -49,6 +51,7 @@ export function seedResult(experiment: Experiment, baseline?: Baseline, charted 
   const narratedEvents = story.filter(({ timeUs }) => timeUs <= workUntilUs)
   const reported = mayViolateLiveness(run) ? reportedVerdicts(run) : verdicts
   const data = dataAnswer({ ...run, narratedEvents: [] })
+  const facts = runFacts(run.experiment, measures, data, moveRows)
   return {
     answer: outcome.verdict,
     violations: reported.flatMap(violationOf),
@@ -61,11 +64,32 @@ export function seedResult(experiment: Experiment, baseline?: Baseline, charted 
       ...(suspicions && detectorFigures(suspicions)),
     }),
     facts: {
-      ...runFacts(run.experiment, measures, data, moveRows),
+      ...facts,
+      ...(charted &&
+        facts.outcome &&
+        hasOwnMoves(experiment) && {
+          outcome: { ...facts.outcome, faultFree: faultFreeAvailability(experiment) },
+        }),
       ...(charted && { curves: runCurves({ ...run, data }) }),
     },
     ...(measures.sites !== undefined && { sites: campaignSiteValues(measures) }),
   }
+}
+
+const faultFreeSeconds = 10
+const faultFreeRunsMax = 200
+const faultFreeRuns = new Map<string, number>()
+
+/** One run serves all seeds and all faults of a row. A run without any answer counts as 0. */
+function faultFreeAvailability(experiment: Experiment): number {
+  const calm = { ...withoutOwnMoves(experiment), seed: 1, durationSeconds: faultFreeSeconds }
+  const key = JSON.stringify(calm)
+  if (faultFreeRuns.size >= faultFreeRunsMax) faultFreeRuns.clear()
+  if (!faultFreeRuns.has(key)) {
+    const { availability, notMeasurable } = runSeed(calm, { fingerprinted: false }).measures
+    faultFreeRuns.set(key, availability ?? Number(notMeasurable === 'no-requests'))
+  }
+  return faultFreeRuns.get(key)!
 }
 
 function detectorFigures({

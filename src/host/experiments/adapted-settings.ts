@@ -5,11 +5,23 @@ import {
   type AdaptedExperiment,
   type Configure,
 } from '../../core/experiment/adapted-experiment.ts'
+import {
+  faultPath,
+  isEditedFault,
+  noLeaderKey,
+  ownMoves,
+  readyFault,
+  readyFaultIds,
+  withOnlyFault,
+  withoutOwnMoves,
+} from '../../core/comparison/ready-faults.ts'
+import { suitedSettings } from '../../core/comparison/suited-settings.ts'
+import { systemSettingOf } from '../../core/experiment/setting-value.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { experimentOf } from '../../core/experiment/experiment-of.ts'
 import { fittingHeartbeatMs } from '../../core/experiment/short-timeout.ts'
 import { findProtocolInfo } from '../../core/protocol/protocol-info-of.ts'
-import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
+import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { validExperiment } from './experiment-text.ts'
 import { withSettings, type Override } from './setting.ts'
 
@@ -42,8 +54,50 @@ export function withGivenSettings(experiment: Experiment, settings: readonly Ove
 /** Like `withSettings`, which throws a `UserError` also for a move that does not fit. Unless `isLiteral`, heartbeats follow a short timeout. */
 export function withAdaptedSettings(
   experiment: Experiment,
-  settings: readonly Override[],
+  given: readonly Override[],
   { isLiteral = false } = {},
+): AdaptedExperiment {
+  const system = given.find(({ path }) => path === 'protocol')?.value ?? experiment.protocol
+  const settings = given.flatMap(({ path, value }) => {
+    const only = systemSettingOf(path)
+    if (only !== null) return only.protocol === system ? { path: only.path, value } : []
+    return path === faultPath ? [] : { path, value }
+  })
+  const fault = given.find(({ path }) => path === faultPath)?.value ?? ownMoves
+  if (fault === ownMoves) return carriedOver(experiment, settings, isLiteral)
+  const calm = withoutOwnMoves(experiment)
+  const id = typeof fault === 'string' ? fault : JSON.stringify(fault)
+  if (isEditedFault(id)) {
+    const edited = withSettings(calm, [{ path: 'faults', value: [...calm.faults, parsedFault(id)] }])
+    return carriedOver(withOnlyFault(calm, edited.faults.at(-1)!), settings, isLiteral)
+  }
+  const ids = readyFaultIds(calm)
+  if (!ids.includes(id))
+    throw new UserError(
+      problemAt(
+        faultPath,
+        textFor('comparison.table.unknownFault', { id, ids: [...ids, ownMoves].join(', ') }),
+      ),
+    )
+  const adapted = carriedOver(calm, settings, isLiteral)
+  const ready = readyFault(id, adapted.experiment)
+  if (ready === null) throw new UserError(textFor(noLeaderKey))
+  return { ...adapted, experiment: validExperiment(withOnlyFault(adapted.experiment, ready)) }
+}
+
+/** Malformed text is left for the validation to refuse. */
+function parsedFault(text: string): unknown {
+  try {
+    return JSON.parse(text)
+  } catch {
+    return text
+  }
+}
+
+function carriedOver(
+  experiment: Experiment,
+  settings: readonly Override[],
+  isLiteral: boolean,
 ): AdaptedExperiment {
   const isOfMoves = ({ path }: Override): boolean => /^(faults|deeds)\b/.test(path)
   const [protocol, nodes] = ['protocol', 'nodes'].map(
@@ -64,10 +118,13 @@ export function withAdaptedSettings(
       .map((setting) =>
         setting.path === 'nodes' ? { ...setting, value: initialNodes ?? setting.value } : setting,
       )
-    const ms = isLiteral ? null : heartbeatMsFor(cluster, own)
-    if (ms === null) return withSettings(cluster, own)
+    if (isLiteral) return withSettings(cluster, own)
+    const suited = suitedSettings(cluster, experiment, own)
+    const config = Object.fromEntries(suited.map(({ path, value }) => [path.replace('config.', ''), value!]))
+    const ms = heartbeatMsFor({ ...cluster, config: { ...cluster.config, ...config } }, own)
+    if (ms === null) return withSettings(cluster, [...suited, ...own])
     notes.push(textFor('repeat.heartbeat', { ms }))
-    return withSettings(cluster, [...own, { path: heartbeatPath, value: ms }])
+    return withSettings(cluster, [...suited, ...own, { path: heartbeatPath, value: ms }])
   }
   const adapted = adaptedExperiment(withSettings(experiment, settings.filter(isOfMoves)), change, configure)
   return { ...adapted, experiment: validExperiment(adapted.experiment), notes: [...notes, ...adapted.notes] }

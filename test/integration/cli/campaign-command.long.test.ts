@@ -140,9 +140,7 @@ test('an invalid cell says why, also after --resume, and the others finish under
   expect([runs, of]).toEqual([2, 2])
   expect(cells.map(({ problem }) => problem)).toEqual([undefined, expect.stringContaining('kv'), undefined])
   expect(await faultline('report', out, '--format', 'md')).toBe(0)
-  expect(stdout).toMatch(
-    /\n\nOne run each, so there is no winner\.\n[^]*\| Two-phase commit \| workload\.kind/,
-  )
+  expect(stdout).toMatch(/ One run each, so there is no winner\.\n[^]*\| Two-phase commit \| workload\.kind/)
   expect(await faultline('report', out, '--format', 'csv')).toBe(1)
 })
 
@@ -317,4 +315,22 @@ describe('a campaign by meaning', () => {
     const { cells } = await report(run, '--seeds', '1')
     expect(cells[0]!.setup!.notes).toEqual(['n2 is hit by name and time, not by role or key moment.'])
   })
+})
+
+test('--each-fault gives each cell its fault and outcome, and a command that repeats it', async () => {
+  const args = ['campaign', experimentFile(), '--seeds', '1', '--systems', 'raft,dynamo', '--each-fault']
+  expect(await faultline(...args, '--grid', 'workload.ratePerSecond=10', '--json')).toBe(0)
+  const { cells } = JSON.parse(stdout) as CampaignReport
+  expect(cells.slice(0, 6).map(({ fault, outcome }) => [fault, outcome])).toEqual([
+    ['leader-crash', 'recovers'],
+    ['leader-cut-off', 'recovers'],
+    ['other-crash', 'none'],
+    ['majority-down', 'down'],
+    ['split', 'partly-down'],
+    ['leader-crash', null],
+  ])
+  expect(cells[3]!.open).toContain('--set fault=majority-down')
+  const settings = ['workload.ratePerSecond=10', 'fault=majority-down'].flatMap((text) => ['--set', text])
+  await faultline('run', experimentFile(), '--driver', 'simulated', '--by-meaning', ...settings, '--json')
+  expect(stdout).toContain(`"lostMs": ${cells[3]!.measures.lostMs!.mean}`)
 })

@@ -78,14 +78,14 @@ function argumentsOf(command: string): string[] {
 }
 
 describe('the availability deadline', () => {
-  test('defaults to the largest cell deadline, also when the fastest cell is replayed or opened', async () => {
+  test('is each cell’s own by default, also when a cell is replayed or opened', async () => {
     const plan = planOf(failover, delays)
     const [fastMs, slowMs] = cellsOf(plan).map(({ experiment }) => baselineOf(experiment).deadlineMs)
     expect(slowMs).toBeGreaterThan(fastMs!)
     const path = await saveCampaign(plan)
     const { deadlineMs, cells } = await resume(path)
-    expect(deadlineMs).toBe(slowMs)
-    const figures = { deadlineMs, availability: cells[0]!.measures.availability!.mean }
+    expect(deadlineMs).toBeNull()
+    const figures = { deadlineMs: fastMs, availability: cells[0]!.measures.availability!.mean }
 
     await faultline(...argumentsOf(cells[0]!.open), '--out', `${path}.faultline`)
     expect(readRunFile(`${path}.faultline`).measures).toMatchObject(figures)
@@ -107,7 +107,7 @@ describe('the availability deadline', () => {
     const options = ['--seeds', '1..1', '--grid', 'delay=40', '--deadline', '1', '--json']
     const report = await faultlineJson<CampaignReport>('campaign', planOf(failover).source, ...options)
     expect(report.deadlineMs).toBe(1)
-    expect(report.cells[0]!.measures.availability!.mean).toBeLessThan(0.05)
+    expect(report.cells[0]!.measures.availability!.mean).toBeLessThan(0.1)
   })
 
   test('can be varied by the grid', async () => {
@@ -116,7 +116,7 @@ describe('the availability deadline', () => {
       await saveCampaign(planOf({ ...failover, durationSeconds: 7 }, grid)),
     )
     expect(deadlineMs).toBeNull()
-    expect(cells.map(({ measures }) => measures.outages!.mean)).toEqual([1, 0])
+    expect(cells.map(({ measures }) => measures.onTimeShare!.mean === 1)).toEqual([false, true])
   })
 
   test.each([

@@ -155,7 +155,7 @@ test('A second tick turns the preview into rows, which show dots as they come, a
   expect(callsOf('campaigns.stop')).toHaveLength(1)
   app.emit('campaign', { ...useCampaigns().state!, isRunning: false })
   await flushPromises()
-  expect(page.get('h2.conclusion').text()).toMatch(/latency is lower than with 5 % message loss\.$/)
+  expect(page.get('h2.conclusion').text()).toMatch(/latency is higher than with 0 % message loss\.$/)
   expect(page.text()).toMatch(/Stopped after 18 of 20 runs\.\s*Resume/)
   expect(useComparisonExport().disabledReason('runs')).toBeNull()
 })
@@ -230,7 +230,7 @@ test('A dot opens by keyboard under a name that says its row, an example opens a
   const { page, click, callsOf } = await experimentTab({ ...state, isRunning: false })
   const dots = page.findAll('[data-column=service] [role=group]')[1]!
   for (const key of ['End', 'ArrowLeft']) await dots.trigger('keydown', { key })
-  expect(dots.text()).toContain('Seed 8: 100.0 %, safe')
+  expect(dots.text()).toContain('Seed 8: 0 ms, safe')
   await dots.trigger('keydown', { key: 'Enter' })
   await flushPromises()
   expect(callsOf('runs.rename')).toEqual([['kept-run', `${experiment().name}: 5 % message loss, seed 8`]])

@@ -8,6 +8,7 @@ import { formatText } from '../../../src/core/text/format.ts'
 import { comparedFigures } from '../../../src/core/report/compared-figures.ts'
 import { figureText } from '../../../src/core/report/metric-figures.ts'
 import PairView from '../../../src/renderer/panels/experiment-tab/pair/PairView.vue'
+import SavedRunRows from '../../../src/renderer/panels/experiment-tab/pair/SavedRunRows.vue'
 import { differingSpans } from '../../../src/renderer/panels/experiment-tab/pair/differing-spans.ts'
 import { useOpenComparison } from '../../../src/renderer/stores/actions/use-open-comparison.ts'
 import { useComparison } from '../../../src/renderer/stores/run/comparison.ts'
@@ -151,6 +152,24 @@ test('Comparing a deleted run says so in place of the pair', async () => {
   expect(mounted(PairView, { left: 'before', right: 'after' }).text()).toContain(
     'There is no run before in the library.',
   )
+})
+
+test('The chart of saved runs keeps the others when one has been deleted', async () => {
+  installApp(
+    fakeApp({
+      'runs.open': (id) =>
+        id === 'b'
+          ? Promise.reject(new Error('Gone.'))
+          : Promise.resolve(runDetail({ summary: summary({ id }) })),
+      'runs.summary': async () =>
+        summarizeRun({ ...runDetail(), narratedEvents: [], endUs: 0, history: () => [] }),
+    }),
+  )
+  const page = mounted(SavedRunRows, { ids: ['a', 'b', 'c'] })
+  await flushPromises()
+  await flushPromises()
+  expect(page.findAll('[data-testid=compared-row]')).toHaveLength(2)
+  expect(page.text()).toContain('Gone.')
 })
 
 test('Each run of a real system says what it did not test, and a simulated run does not', async () => {

@@ -3,7 +3,7 @@ import type { RowInput } from '../../../src/core/comparison/comparison.ts'
 
 const subjects = {
   data: /lost|damage|safe|stale|violated/i,
-  service: /availability|failover|without an answer|service|aborted/i,
+  service: /time lost|failover|outage|service|aborted/i,
   cost: /latency|messages|cost/i,
 }
 

@@ -26,6 +26,8 @@ export function rowOf(
       inDoubtMsMax: null,
       keysMovedShare: null,
       availability: 1,
+      // The runs last 10 s.
+      lostMs: Math.round(10_000 * (1 - (change.availability ?? 1))),
       successRate: 1,
       refusedShare: 0,
       failoverMs: null,

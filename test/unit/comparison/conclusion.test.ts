@@ -76,7 +76,7 @@ test('the conclusion names the loss first, then its price, then what is guarante
     'With “Asynchronous”, writes are lost in 20 of 20 runs. ' +
       'With “Semi-synchronous” or “Synchronous”, the median latency is 43 ms instead of 1.3 ms. ' +
       'The difference holds in all 20 seeds. ' +
-      'In 20 seeds, no clear difference was found in availability and longest outage. ' +
+      'In 20 seeds, no clear difference was found in time lost and longest outage. ' +
       'With “Semi-synchronous” or “Synchronous”, safe data is guaranteed.',
   )
   expect(textOf(replicationModes(), 'zh-CN')).toMatch(
@@ -88,7 +88,7 @@ describe('damage', () => {
   test('leads even if one run has it, and is stated for single runs too', () => {
     const slow = rowOf(nodes(5), () => ({ availability: 0.5 }))
     expect(textOf([slow, rowOf(nodes(3), lossIn(1))])).toMatch(
-      /^With 3 nodes, writes are lost in 1 of 20 runs\. With 5 nodes, availability is 50\.0 %/,
+      /^With 3 nodes, writes are lost in 1 of 20 runs\. With 5 nodes, the time lost is 5\.0 s/,
     )
     expect(textOf(replicationModes(1))).toMatch(/^With “Asynchronous”, .* in 1 of 1 run\. One run each, so /)
   })
@@ -143,7 +143,9 @@ describe('stale reads that no check forbids', () => {
 
   test('come before service, and their row does not share a guarantee with the others', () => {
     const text = textOf([staleIn(20), fresh])
-    expect(text).toMatch(/^With 3 nodes, a run has 14 stale reads instead of 0\. With 5 nodes, availability /)
+    expect(text).toMatch(
+      /^With 3 nodes, a run has 14 stale reads instead of 0\. With 5 nodes, the time lost /,
+    )
     expect(text).not.toContain('In both cases, safe data is guaranteed.')
   })
 
@@ -155,7 +157,7 @@ describe('stale reads that no check forbids', () => {
     const losing = (count: number, staleReads: number) =>
       rowOf(nodes(count), () => ({ data: 'writes', amount: 3, staleReads }))
     expect(measuresOf(losing(3, 14), losing(5, 0))).toEqual(['staleReads'])
-    expect(measuresOf(losing(3, 14), fresh)).toEqual(['damaged', 'availability'])
+    expect(measuresOf(losing(3, 14), fresh)).toEqual(['damaged', 'lostMs'])
   })
 })
 
@@ -195,7 +197,7 @@ describe('service that stops until the end', () => {
 
   test('is a detail if it is as frequent in every row', () => {
     expect(textOf([stoppingIn(3, 2), stoppingIn(5, 2)])).toMatch(
-      /^In 20 seeds, no clear difference was found in availability, .* In both cases, service stops until the end in 2 of 20 /,
+      /^In 20 seeds, no clear difference was found in time lost, .* In both cases, service stops until the end in 2 of 20 /,
     )
   })
 })
@@ -214,18 +216,13 @@ describe('refused or aborted requests', () => {
 
   test('follow a difference in availability only if the unanswered requests do not account for them', () => {
     const down = { availability: 0.7, successRate: 0.7 }
-    expect(measuresOf(plain, rowWith({ ...down, refusedShare: 0.3 }))).toEqual(['availability'])
-    expect(measuresOf(plain, rowWith({ ...down, refusedShare: 0.8 }))).toEqual([
-      'availability',
-      'refusedShare',
-    ])
+    expect(measuresOf(plain, rowWith({ ...down, refusedShare: 0.3 }))).toEqual(['lostMs'])
+    expect(measuresOf(plain, rowWith({ ...down, refusedShare: 0.8 }))).toEqual(['lostMs', 'refusedShare'])
   })
 
   test('are listed as compared only if some row has many, and all rows have counted them', () => {
     const many = rowOf(nodes(3), () => ({ refusedShare: 0.5 }))
-    expect(textOf([many, rowWith({ refusedShare: 0.5 })])).toContain(
-      'availability, share refused or aborted, ',
-    )
+    expect(textOf([many, rowWith({ refusedShare: 0.5 })])).toContain('time lost, share refused or aborted, ')
     expect(textOf([many, rowWith({ refusedShare: null })])).not.toContain('aborted')
     expect(textOf([plain, rowWith({ refusedShare: 0.04 })])).not.toContain('aborted')
   })
@@ -255,14 +252,12 @@ describe('a difference', () => {
       const costly = (more = {}) =>
         rowOf(nodes(5), () => ({ latencyP50Ms: 9, messagesPerAnswer: 9, ...more }))
       expect(measuresOf(rowOf(nodes(3)), costly())).toEqual(['latencyP50Ms', 'messagesPerAnswer'])
-      expect(measuresOf(rowOf(nodes(3)), costly(change)).filter((name) => name !== 'availability')).toEqual(
-        [],
-      )
+      expect(measuresOf(rowOf(nodes(3)), costly(change)).filter((name) => name !== 'lostMs')).toEqual([])
       expect(
         measuresOf(
           rowOf(nodes(3), () => change),
           costly(),
-        ).filter((name) => name !== 'availability'),
+        ).filter((name) => name !== 'lostMs'),
       ).toEqual([])
     },
   )
@@ -272,8 +267,8 @@ describe('a difference', () => {
       rowOf(nodes(3 + 2 * i), () => ({ availability, longestOutageMs: 10_000 * (1 - availability) })),
     )
     expect(conclusionOf(compareRows(rows), experiment, 'en').details.slice(0, 2)).toEqual([
-      'With 3 nodes, availability is 50.0 %, against 99.0 % with 7 nodes.',
-      'With 5 nodes, availability is 70.0 %, against 99.0 % with 7 nodes.',
+      'With 3 nodes, the time lost is 5.0 s, against 100 ms with 7 nodes.',
+      'With 5 nodes, the time lost is 3.0 s, against 100 ms with 7 nodes.',
     ])
   })
 
@@ -281,7 +276,7 @@ describe('a difference', () => {
     const sharded = rowOf(system('sharding'), () => ({ keysMovedShare: 0.7 }))
     const old = rowOf(system('raft'), () => ({ longestOutageMs: null, messagesPerAnswer: null }))
     expect(textOf([sharded, old])).toMatch(
-      /^In 20 seeds, no clear difference was found in availability, median latency and latency p99\./,
+      /^In 20 seeds, no clear difference was found in time lost, median latency and latency p99\./,
     )
   })
 

@@ -13,25 +13,76 @@ const nodes = (value: number, change?: Change, seeds?: number): RowInput => ({
   ...rowOf([{ path: 'nodes', value }], change, seeds),
   isOwn: value === 5,
 })
-const served = (availability: number) => () => ({ availability })
+const losing =
+  (lostMs: number, deadlineMs = 200) =>
+  () => ({
+    lostMs,
+    outcome: { hasFault: true, deadlineMs, lasting: null, reason: null },
+  })
+const waiting =
+  (served: number, shortMs: number | null = null) =>
+  () => ({
+    lostMs: 8000,
+    outcome: { ...losing(0)().outcome, lasting: { failed: 5, served, shortMs } },
+  })
+const withJob = (job: string, row: RowInput): RowInput => ({
+  ...row,
+  setup: {
+    nodes: 3,
+    clients: 3,
+    workload: 'kv',
+    protocol: 'raft',
+    job,
+    timeout: null,
+    hits: [],
+    notes: [],
+    exclusion: null,
+  },
+})
+const recovers = 'In both cases, service recovers by itself.'
 const lost = { data: 'writes', amount: 1 } as const
 
 describe('The headline', () => {
   test.each<[string, RowInput[], string[]]>([
     [
-      'places the own row between the others',
-      [nodes(3, served(0.5)), nodes(5, served(0.7)), nodes(7, served(0.99))],
-      ['With 5 nodes, availability is higher than with 3 nodes, but lower than with 7 nodes.'],
+      'groups the rows by their outcome',
+      [nodes(3, waiting(0)), nodes(4, waiting(9)), nodes(5, losing(600)), nodes(7, losing(900))],
+      [
+        'With 5 nodes or 7 nodes, service recovers by itself.',
+        'With 4 nodes, some requests fail until the repair.',
+        'With 3 nodes, service waits for the repair.',
+      ],
     ],
     [
-      'sees an outage in 9 of 20 runs, which the medians hide',
-      [nodes(3, (seed) => ({ availability: seed <= 9 ? 0.4 : 1 })), nodes(5)],
-      ['With 5 nodes, availability is higher than with 3 nodes.'],
+      'claims no wait for the repair after a short fault, and says if runs differ',
+      [nodes(3, (seed) => (seed <= 11 ? waiting(0, 3000)() : losing(0)())), nodes(5, losing(0))],
+      ['With 5 nodes, service goes on.', 'With 3 nodes, service is not back within 3.0 s in most runs.'],
+    ],
+    [
+      'ranks the seconds of rows that recover',
+      [nodes(3, losing(900, 400)), nodes(5, losing(600))],
+      [recovers, 'With 3 nodes, clients lose more time than with 5 nodes.'],
+    ],
+    [
+      'ranks no seconds under very different deadlines',
+      [nodes(3, losing(900, 450)), nodes(5, losing(600))],
+      [recovers],
+    ],
+    [
+      'ranks neither seconds nor costs of different jobs',
+      [
+        withJob(
+          'commits',
+          nodes(3, () => ({ ...losing(900)(), latencyP50Ms: 50 })),
+        ),
+        withJob('copies', nodes(5, losing(600))),
+      ],
+      [recovers],
     ],
     [
       'calls no winner after an outage in 2 of 20 runs',
-      [nodes(3, (seed) => ({ availability: seed <= 2 ? 0.4 : 1 })), nodes(5)],
-      ['Availability does not differ clearly with 5 nodes and 3 nodes.'],
+      [nodes(3, (seed) => ({ lostMs: seed <= 2 ? 4000 : 0 })), nodes(5)],
+      ['In both cases, no clear difference was found.'],
     ],
     [
       'names damage in a single run, and then the price of safe data',
@@ -49,50 +100,47 @@ describe('The headline', () => {
     [
       'ranks no cost of rows whose service has stopped',
       [3, 5].map((size) => nodes(size, () => ({ finalOutageMs: 4000, messagesPerAnswer: 20 * size }))),
-      ['Availability is about the same with 5 nodes and 3 nodes.'],
+      ['In both cases, no clear difference was found.'],
     ],
     [
       'names a single blocked transaction',
       [nodes(3, (seed) => ({ inDoubtMsMax: seed === 1 ? 4000 : 0 })), nodes(5, () => ({ inDoubtMsMax: 0 }))],
-      [
-        'With 3 nodes, transactions were blocked, but not with 5 nodes.',
-        'Availability is about the same with 5 nodes and 3 nodes.',
-      ],
+      ['With 3 nodes, transactions were blocked, but not with 5 nodes.'],
     ],
     [
-      'joins the two sides of a trade-off',
-      [nodes(3, () => ({ availability: 0.95, messagesPerAnswer: 2 })), nodes(5)],
+      'names both sides of a trade-off',
+      [nodes(3, () => ({ lostMs: 500, messagesPerAnswer: 2 })), nodes(5)],
       [
-        'With 5 nodes, availability is higher than with 3 nodes.',
-        'But an answer takes more messages than with 3 nodes.',
+        'With 3 nodes, clients lose more time than with 5 nodes.',
+        'With 5 nodes, an answer takes more messages than with 3 nodes.',
       ],
     ],
     [
       'leaves out a row that missed a fault, however good or bad',
-      [nodes(3, () => ({ inertFaults: 1, ...lost })), nodes(5, served(0.7)), nodes(7, served(0.7))],
-      ['Availability is about the same with 5 nodes and 7 nodes.'],
+      [nodes(3, () => ({ inertFaults: 1, ...lost })), nodes(5, losing(700)), nodes(7, losing(700))],
+      ['With 5 nodes or 7 nodes, service recovers by itself.'],
     ],
     [
       'ranks nothing after a few runs',
-      [nodes(3, served(0.5), 4), nodes(5, undefined, 4)],
-      ['Ranking the rows takes at least 8 runs each.'],
+      [nodes(3, () => ({ lostMs: 500 }), 4), nodes(5, undefined, 4)],
+      ['Ranking the rows takes at least 6 runs each.'],
     ],
   ])('%s', (_, rows, expected) => {
     expect(sentencesOf(rows)).toEqual(expected)
   })
 
-  test('has at most two short sentences, names the own row, and ranks availability as the means do', () => {
+  test('has at most two short sentences, and ranks lost time as the means do', () => {
     for (let seed = 0; seed < 40; seed++) {
       const random = prng(seed, 'rows')
       const rows = [3, 4, 5, 6, 7].slice(random.pick([0, 1, 2])).map((count) => {
         const [level, lossChance, latencyP50Ms] = [
-          random.pick([0.5, 0.8, 1]),
+          random.pick([0, 800, 2000]),
           random.pick([0, 0, 0.3]),
           random.pick([2, 9]),
         ]
         return nodes(count, () => ({
           latencyP50Ms,
-          availability: level - (random.chance(0.3) ? 0.1 : 0),
+          lostMs: level + (random.chance(0.3) ? 100 : 0),
           ...(random.chance(lossChance) && lost),
         }))
       })
@@ -100,17 +148,15 @@ describe('The headline', () => {
       const text = sentences.join(' ')
       expect(sentences.length, text).toBeLessThanOrEqual(2)
       expect(Math.max(...sentences.map((one) => one.split(' ').length)), text).toBeLessThanOrEqual(20)
-      expect(text).toMatch(/5 nodes|in all \d cases/i)
       expect(sentencesOf(rows, 'zh-CN').join()).not.toMatch(/[a-z]{3}/)
       const meanOf = (count: string): number =>
         rows
           .find(({ settings }) => settings[0]!.value === Number(count))!
-          .runs.reduce((sum, { measures }) => sum + measures.availability!, 0)
-      const [, subjects = '', direction, objects = ''] =
-        /With ([^,]+), availability is (higher|lower) than with ([^,.]+)/.exec(text) ?? []
+          .runs.reduce((sum, { measures }) => sum + measures.lostMs!, 0)
+      const [, subjects = '', objects = ''] =
+        /With ([^,]+), clients lose more time than with ([^,.]+)/.exec(text) ?? []
       for (const a of subjects.match(/\d/g) ?? [])
-        for (const b of objects.match(/\d/g)!)
-          expect(meanOf(a) > meanOf(b), text).toBe(direction === 'higher')
+        for (const b of objects.match(/\d/g)!) expect(meanOf(a), text).toBeGreaterThan(meanOf(b))
     }
   })
 })

@@ -11,12 +11,11 @@ const run = (change: Partial<RunCurves> = {}): RunCurves => ({
   consistent: steps([0, 1]),
   faulty: steps([0, 0]),
   wrongUs: [],
-  outageUs: 0,
   ...change,
 })
 
 test('an outage in 9 of 20 runs lowers the mean curve by 45 %, and one violation keeps its mark', () => {
-  const down = run({ served: steps([0, 1], [2, 0], [5, 1]), outageUs: 3_000_000 })
+  const down = run({ served: steps([0, 1], [2, 0], [5, 1]) })
   const runs = [
     ...Array.from({ length: 9 }, () => down),
     ...Array.from({ length: 10 }, () => run()),
@@ -24,7 +23,6 @@ test('an outage in 9 of 20 runs lowers the mean curve by 45 %, and one violation
   ]
   expect(meanCurves(runs)).toMatchObject({
     served: steps([0, 1], [2, 0.55], [5, 1]),
-    outage: { runs: 9, meanUs: 3_000_000 },
     wrongUs: [7],
   })
 })
@@ -55,7 +53,9 @@ test('a charted run has the figures of an uncharted one, and its fault but not i
   })
   const { facts, ...charted } = seedResult(experiment, undefined, true)
   const { curves, ...others } = facts!
-  expect({ ...charted, facts: others }).toEqual(seedResult(experiment))
+  const { faultFree, ...outcome } = others.outcome!
+  expect(faultFree).toBe(1)
+  expect({ ...charted, facts: { ...others, outcome } }).toEqual(seedResult(experiment))
   expect(curves!.faulty).toEqual(steps([0, 0], [0.6, 1], [1.4, 0]))
   expect(curves!.served.findLast(({ fromUs }) => fromUs <= 1_000_000)!.value).toBe(0)
 })

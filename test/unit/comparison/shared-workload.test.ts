@@ -2,7 +2,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import type { CampaignPlan } from '../../../src/contract/campaign.ts'
 import { campaignReport } from '../../../src/host/campaigns/campaign-text.ts'
 import { Campaign } from '../../../src/host/campaigns/campaign.ts'
-import { cellsOf, validatePlan, withSharedWorkload, type Cell } from '../../../src/host/campaigns/cells.ts'
+import { cellsOf, validatePlan, newCells, type Cell } from '../../../src/host/campaigns/cells.ts'
 import { comparedPair } from '../../../src/host/experiments/compared-settings.ts'
 import { parseAxis } from '../../../src/host/experiments/setting-text.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
@@ -18,10 +18,10 @@ const weightsOf = (cells: readonly Cell[]) =>
   cells.flatMap(({ experiment }) => experiment?.workload.mix.cas ?? [])
 
 test.each([
-  ['protocol=raft,dynamo', {}, [0, 0]],
+  ['protocol=raft,dynamo', {}, [10, 0]],
   ['protocol=raft,dynamo', { protocol: 'dynamo', workload: { kind: 'kv' } }, [0, 0]],
-  ['protocol=raft,dynamo', { workload: { mix: { read: 90, write: 40, cas: 10 } } }, [0, 0]],
-  ['changes=,protocol=dynamo;config.R=1', {}, [0, 0]],
+  ['protocol=raft,dynamo', { workload: { mix: { read: 90, write: 40, cas: 10 } } }, [10, 0]],
+  ['changes=,protocol=dynamo;config.R=1', {}, [10, 0]],
   ['protocol=raft,multi-paxos', {}, [10, 10]],
   ['protocol=raft,dynamo', { workload: { mix: { read: 50, write: 40, cas: 30 } } }, [30, 30]],
   ['protocol=raft,dynamo', { workload: { mix: { cas: 10 } } }, [10, 10]],
@@ -33,13 +33,13 @@ test.each([
   ['protocol=raft,dynamo workload.mix.cas=10', {}, [10, 10]],
   ['protocol=raft,dynamo config.preVote=false', {}, [10]],
 ])('the valid cells of %s with %j give compare-and-set the weights %j', (axes, change, weights) => {
-  const { plan, cells } = withSharedWorkload({ ...planOf(axes, change), omitsCas: true })
+  const { plan, cells } = newCells({ ...planOf(axes, change), omitsCas: true })
   expect(weightsOf(cells)).toEqual(weights)
   expect(weightsOf(cellsOf(validatePlan(plan)))).toEqual(weights)
 })
 
 test('the plan of an earlier release keeps the workload with which it ran', () => {
-  expect(weightsOf(cellsOf(planOf('protocol=raft,dynamo')))).toEqual([10, 10])
+  expect(weightsOf(cellsOf({ ...planOf('protocol=raft,dynamo'), omitsCas: true }))).toEqual([0, 0])
 })
 
 test('a campaign without compare-and-set names the system that lacks it, and commands that repeat its runs', () => {
@@ -52,7 +52,7 @@ test('a campaign without compare-and-set names the system that lacks it, and com
     { limitsWorkload: true, rejectsOperations: false },
   ])
   const { cells } = campaignReport(campaign, 'en', (args) => args.join(' '))
-  expect(cells[0]!.open).toContain('--set protocol=raft --set workload.mix.cas=0')
+  expect(cells.map(({ open }) => open.includes('--set workload.mix.cas=0'))).toEqual([false, true])
 })
 
 test.each([
@@ -80,10 +80,7 @@ test('a new comparison leaves out the moves that set its varied setting, and a s
     `--set deeds=${JSON.stringify(kept)}`,
   )
   expect(movesOf(plan)).toEqual([deeds, deeds])
-  expect(movesOf(withSharedWorkload({ ...campaign.plan, grid: [parseAxis('loss=0,5')] }).plan)).toEqual([
-    deeds,
-    deeds,
-  ])
+  expect(movesOf(newCells({ ...campaign.plan, grid: [parseAxis('loss=0,5')] }).plan)).toEqual([deeds, deeds])
   expect(comparedPair(plan.experiment, ['config.W=3']).experiments).toMatchObject([
     { deeds: kept },
     { deeds: kept },

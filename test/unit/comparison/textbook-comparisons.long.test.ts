@@ -33,7 +33,7 @@ const lessons: readonly Lesson[] = [
     ...commitProtocols,
     finds:
       /^With Two-phase commit, a transaction is blocked in doubt in .* up to 4\.\d s; with Three-phase commit, in none\./,
-    never: /availability is/,
+    never: /the time lost is/,
   },
   {
     name: 'commit-partition',
@@ -43,14 +43,14 @@ const lessons: readonly Lesson[] = [
     finds:
       /^With Three-phase commit, .*\(AC1\).* violated in \d+ of .* With Two-phase commit, a transaction is blocked/,
     adds: /With Two-phase commit, safe data is guaranteed\./,
-    never: /availability is|an answer takes/,
+    never: /the time lost is|an answer takes/,
   },
   {
     name: 'raft-against-multi-paxos',
-    headline: 'Availability is about the same',
+    headline: 'In both cases, service recovers by itself',
     path: 'protocol',
     values: ['raft', 'multi-paxos'],
-    finds: /^In \d+ seeds, no clear difference was found in availability, .* per answer\./,
+    finds: /^In \d+ seeds, no clear difference was found in time lost, .* per answer\./,
     adds: /In both cases, safe data is guaranteed\./,
   },
   {
@@ -58,31 +58,31 @@ const lessons: readonly Lesson[] = [
     path: 'protocol',
     values: ['raft', 'two-phase-commit'],
     finds:
-      /^With Two-phase commit, availability is [45]\d\.\d % instead of 100\.0 %\. With Two-phase commit, \d\d\.\d % of the requests are refused or aborted instead of \d\.\d %\./,
+      /^With Two-phase commit, the time lost is [\d.]+ m?s instead of 0 ms\. With Two-phase commit, \d\d\.\d % of the requests are refused or aborted instead of \d\.\d %\./,
   },
   {
     name: 'cluster-sizes',
     path: 'nodes',
     values: [3, 5, 7],
     finds:
-      /^With 3 nodes, availability is 5\d.* With 7 nodes, an answer takes [\d.]+ messages, against [\d.]+ with 5 nodes\./,
+      /^With 3 nodes, the time lost is .* With 7 nodes, an answer takes [\d.]+ messages, against [\d.]+ with 5 nodes\./,
   },
   {
     name: 'three-or-four-nodes',
     path: 'nodes',
     values: [3, 4, 5],
-    finds: /^With 3 nodes or 4 nodes, availability is 4\d.* With 4 nodes, an answer takes .* with 3 nodes\./,
+    finds: /^With 3 nodes or 4 nodes, the time lost is .* With 4 nodes, an answer takes .* with 3 nodes\./,
   },
   {
     name: 'quorums-with-siblings',
     path: 'changes',
     values: ['config.R=1;config.W=1', 'config.R=2;config.W=2'],
-    finds: /^With read quorum = 1 .* stale reads instead of 0\. With read quorum = 2 .* availability is 8\d/,
+    finds: /^With read quorum = 1 .* stale reads instead of 0\. With read quorum = 2 .* the time lost is /,
     never: /safe data is guaranteed\./,
   },
   {
     name: 'detector-timeouts',
-    headline: 'But a crash is detected sooner',
+    headline: 'a crash is detected later',
     path: 'config.timeoutMs',
     values: [150, 1000],
     finds: /^With .* 150 ms, .* false suspicions instead of 0\. With .* 1000 ms, a crash is detected after /,
@@ -90,7 +90,7 @@ const lessons: readonly Lesson[] = [
   {
     // A fourth owner takes a quarter of the keys on a ring, and three quarters change their owner with modulo.
     name: 'ring-against-modulo',
-    headline: 'With “Consistent hashing”, a rebalancing moves fewer keys than with “Hash mod n”.',
+    headline: 'With “Hash mod n”, a rebalancing moves more keys than with “Consistent hashing”.',
     path: 'config.placement',
     values: ['ring', 'mod-n'],
     finds: /^With “Hash mod n”, a rebalancing moves [67]\d\.\d % of the keys instead of [23]\d\.\d %\./,
@@ -109,14 +109,14 @@ const lessons: readonly Lesson[] = [
     path: 'changes',
     values: ['config.R=1;config.W=1', 'config.R=2;config.W=2', 'config.R=1;config.W=3'],
     finds:
-      /^With read quorum = 1 and write quorum = 1, reads are stale .* write quorum = 3, availability is 7\d/,
-    never: /write quorum = [23], reads are stale|write quorum = 2, availability is/,
+      /^With read quorum = 1 and write quorum = 1, reads are stale .* write quorum = 3, the time lost is /,
+    never: /write quorum = [23], reads are stale|write quorum = 2, the time lost is/,
   },
   {
     name: 'election-timeouts',
     path: 'config.electionTimeoutMs',
     values: [40, 150, 1000],
-    finds: /^With election timeout = 1000 ms, availability is .* 150 ms\./,
+    finds: /^With election timeout = 1000 ms, the time lost is .* 150 ms\./,
     never: /With election timeout = 150 ms, /,
   },
   {
@@ -130,7 +130,7 @@ const lessons: readonly Lesson[] = [
     name: 'pre-vote',
     path: 'config.preVote',
     values: [false, true],
-    finds: /^With pre-vote off, availability is 9\d\.\d % instead of 100\.0 %\./,
+    finds: /^With pre-vote off, the time lost is [\d.]+ m?s instead of 0 ms\./,
   },
   {
     name: 'refused-join',
@@ -151,7 +151,7 @@ const lessons: readonly Lesson[] = [
     path: 'config.backOff',
     values: ['none', 'random'],
     finds: /^With “Retry at once”, service stops until the end in \d+ of \d+ runs/,
-    never: /no clear difference was found in availability/,
+    never: /no clear difference was found in time lost/,
   },
 ]
 
@@ -206,7 +206,7 @@ test.runIf(isSoak)(
     const { comparison } = steps.find(({ id }) => id === 'sizes')!
     const [, details] = wordsOf(campaignOf(comparison.experiment, { path: 'nodes', values: [3, 5, 7] }, 10))
     expect(details).toMatch(
-      /^With 3 nodes, service stops .* availability is .* With 7 nodes, an answer takes .* with 5 nodes\./,
+      /^With 3 nodes, service stops .* the time lost is .* With 7 nodes, an answer takes .* with 5 nodes\./,
     )
   },
 )

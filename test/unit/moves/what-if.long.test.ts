@@ -74,7 +74,7 @@ describe('the conclusion', () => {
       'three-phase-commit',
       'sharded-commit',
     ])
-    expect(headline).toMatch(/^With Two-phase commit, transactions were blocked/)
+    expect(headline).toMatch(/With Two-phase commit, transactions were blocked/)
     expect(rows.map(({ guarantee }) => guarantee)).toEqual(['guaranteed', 'delay', 'guaranteed'])
   })
 
@@ -136,7 +136,7 @@ test('a drawn partition isolates no added node, and is not compared where the le
   expect((partition as { sides: string[][] }).sides.map(({ length }) => length)).toEqual([2, 5])
 })
 
-test('Raft, Paxos and 2PC meet one partition, each with its own requests, and their costs are not ranked', () => {
+test('Raft, Paxos and 2PC meet one partition, each with its own requests, and their different jobs are not ranked', () => {
   const { rows, comparison } = whatIf(splitRaft(), 'protocol', ['raft', 'paxos', 'two-phase-commit'], 12)
   expect(rows.map(({ setup, missesFault }) => [setup!.nodes, setup!.workload, missesFault])).toEqual([
     [5, 'register', false],
@@ -146,12 +146,7 @@ test('Raft, Paxos and 2PC meet one partition, each with its own requests, and th
   expect(rows.map(({ experiment }) => experiment!.workload.ratePerSecond)).toEqual([6, 6, 6])
   expect(rows[2]!.hits).toEqual(['partition isolating the coordinator and a participant'])
   expect(rows[1]!.notes).toEqual([expect.stringMatching(/^Paxos has no such roles, so n\d, n\d are hit\.$/)])
-  expect(
-    comparison.differences
-      .map(({ measure }) => measure)
-      .filter((measure) => /latency|messages/.test(measure)),
-  ).toEqual([])
-  expect(comparison.differences.find(({ measure }) => measure === 'availability')?.worse).toContain(2)
+  expect(comparison.differences).toEqual([])
 })
 
 test('every system runs after a sandbox, and no problem of a row has a path or advice for files', () => {

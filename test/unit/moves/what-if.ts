@@ -9,7 +9,7 @@ import type { CatalogueText } from '../../../src/core/text/catalogue-text.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 import { campaignComparison } from '../../../src/host/campaigns/campaign-comparison.ts'
 import { CampaignFile } from '../../../src/host/campaigns/campaign-file.ts'
-import { seedExperiment, withSharedWorkload } from '../../../src/host/campaigns/cells.ts'
+import { seedExperiment, newCells } from '../../../src/host/campaigns/cells.ts'
 import { seedResult } from '../../../src/host/campaigns/seed-result.ts'
 
 const english = (text: CatalogueText): string => formatText(text, 'en')
@@ -24,7 +24,7 @@ export function whatIf(run: RecordedMoves, path: string, values: GridAxis['value
     swarm: false,
     byMeaning: true,
   }
-  const { plan, cells } = withSharedWorkload(asked)
+  const { plan, cells } = newCells(asked)
   const problems = new Map(
     cells.flatMap(({ problem }, i) => (problem === null ? [] : [[i, problem] as const])),
   )

@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest'
 import { compareRows, type Comparison } from '../../../src/core/comparison/comparison.ts'
 import { comparisonBlocks } from '../../../src/core/report/comparison/comparison-results.ts'
-import { availabilityAxis, layoutDots } from '../../../src/core/report/comparison/dot-plot.ts'
+import { layoutDots, serviceAxis } from '../../../src/core/report/comparison/dot-plot.ts'
 import { rowViews } from '../../../src/core/report/comparison/row-views.ts'
 import { writeHtml } from '../../../src/core/report/html.ts'
 import { writeMarkdown } from '../../../src/core/report/markdown.ts'
 import { verbatim } from '../../../src/core/text/catalogue-text.ts'
 import { parseExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { mode, rowOf } from '../comparison/compared-rows.ts'
+import { planOf, tableOf } from '../comparison/fault-tables.ts'
 
 const comparison = compareRows([
   rowOf(mode('asynchronous'), () => ({ data: 'writes', amount: 3, latencyP50Ms: 8 }), 1),
@@ -42,16 +43,13 @@ test('a report draws the faults above each row’s mean curves, and gives the me
     consistent: [],
     faulty: [],
     wrongUs: [],
-    outageUs: isDown ? 1_000_000 : 0,
   })
   const uneven = rowOf(mode('a'), (seed) => ({
     availability: seed <= 9 ? 0 : 1,
     curves: curvesOf(seed <= 9),
   }))
   const report = reportOf(compareRows([uneven, rowOf(mode('b'))]))
-  expect(writeHtml(report, 'en')).toMatch(
-    /Crash of n1.*First.*1\.0\ss outage in 9 of 20 runs.*55\.0\s%.*A dot is a run/s,
-  )
+  expect(writeHtml(report, 'en')).toMatch(/Crash of n1.*First.*55\.0\s%.*A dot is a run/s)
   expect(writeMarkdown(report), 'a table has no dots').not.toContain('A dot')
 })
 
@@ -61,8 +59,8 @@ test('the rows show blocking, and what a guarantee rests on', () => {
   const { cells } = rowViews(compareRows(rows), namesOf('', ''), 'en')[0]!
   expect(cells.map(({ text, remarks }) => [text, ...remarks])).toEqual([
     ['Yes', 'guaranteed if delay is bounded'],
-    ['100.0 %'],
-    ['9.0 ms', '4 messages', 'in doubt in 1 of 20, for up to 4.0 s'],
+    ['100.0 %', 'in doubt in 1 of 20, for up to 4.0 s'],
+    ['9.0 ms', '4 messages'],
   ])
 })
 
@@ -77,31 +75,29 @@ test('stale reads that the headline names are shown beside the answer about data
 test('the dots of many equally bad runs stay inside their plot, and at their value', () => {
   const dots = Array.from(
     { length: 40 },
-    (_, seed) => ({ value: seed < 20 ? 0.95 : 1, seed, count: 1, data: 'safe' }) as const,
+    (_, seed) => ({ measure: 'lostMs', value: seed < 20 ? 50 : 100, seed, count: 1, data: 'safe' }) as const,
   )
-  const axis = availabilityAxis(comparison, 'en')
-  expect([axis.ticks[0], axis.ticks.at(-1)]).toEqual([0.9, 1])
+  const axis = serviceAxis(comparison, 'en')
+  expect([axis.ticks[0], axis.ticks.at(-1)]).toEqual([0, 100])
   const { marks } = layoutDots({ dots, axis, width: 160, height: 44, isHistogram: false, description: '' })
   // A dot is 5 pixels wide.
   expect(Math.max(...marks.map(({ x }) => x))).toBeLessThanOrEqual(160 - 5 / 2)
   expect(Math.min(...marks.map(({ y }) => y))).toBeGreaterThanOrEqual(5 / 2)
   expect(new Set(marks.map(({ x, y }) => `${x} ${y}`)).size).toBe(40)
   // The axis has 4 pixels of margin, and a stack collects the values within 3 pixels.
-  for (const { x, dot } of marks) expect(Math.abs(x - 4 - 1520 * (dot.value - 0.9))).toBeLessThanOrEqual(3)
+  for (const { x, dot } of marks) expect(Math.abs(x - 4 - 1.52 * dot.value)).toBeLessThanOrEqual(3)
 })
 
-test('a row says that its service begins late, and gives no messages once that has stopped', () => {
-  const rowFrom = (fromUs: number, change = {}) => {
-    const served = [{ fromUs, value: 1 }]
-    const curves = { endUs: 4_000_000, served, consistent: [], faulty: [], wrongUs: [], outageUs: 0 }
-    return rowOf(mode(String(fromUs)), () => ({ curves, ...change }))
-  }
-  const rows = [rowFrom(300_000), rowFrom(500_000, { finalOutageMs: 2000 }), rowFrom(1_600_000)]
-  const views = rowViews(compareRows(rows), namesOf('', '', ''), 'en')
-  expect(views.map(({ note }) => note)).toEqual([
-    '',
-    '',
-    expect.stringMatching(/^Measured only from 1\.6\ss/),
-  ])
-  expect(views.map(({ cells }) => cells[2]!.remarks)).toEqual([['4 messages'], [], ['4 messages']])
+test('a row gives no messages once its service has stopped', () => {
+  const rows = [rowOf(mode('a')), rowOf(mode('b'), () => ({ finalOutageMs: 2000 }))]
+  const views = rowViews(compareRows(rows), namesOf('', ''), 'en')
+  expect(views.map(({ cells }) => cells[2]!.remarks)).toEqual([['4 messages'], []])
+})
+
+test('a table of faults is printed with the row’s set-up, and a reason for each cell', () => {
+  const report = reportOf(tableOf(planOf(['raft'], ['other-crash', 'majority-down'], 1)))
+  const words =
+    /Another node crashes.*A majority is down.*5 nodes, deadline 200 ms.*3 clients.*400 ms.*No effect.*4 connected, 3 needed.*Down until repair.*2 connected, 3 needed/s
+  for (const text of [writeMarkdown(report), writeHtml(report, 'en')])
+    expect(text.replace(/\s/g, ' ')).toMatch(words)
 })

@@ -1,10 +1,13 @@
 /** Results, for a comparison: its headline, and its rows as the Experiment tab draws them. */
+import { range } from 'd3-array'
 import { drawnRowsMax, type Comparison } from '../../comparison/comparison.ts'
 import { joinSentences, type Conclusion } from '../../comparison/conclusion.ts'
 import type { SampleRun } from '../../comparison/sample-run.ts'
 import type { Experiment } from '../../experiment/experiment.ts'
 import { isBaseLatency } from '../../moves/links.ts'
-import { scheduledFaultLabel } from '../../comparison/fault-label.ts'
+import { faultColumnTitle, scheduledFaultLabel } from '../../comparison/fault-label.ts'
+import { settingTitle } from '../../comparison/setting-label.ts'
+import { requestsText } from '../../comparison/row-setup.ts'
 import { answerText } from '../../narrative/result/result-text.ts'
 import { findProtocolInfo } from '../../protocol/protocol-info-of.ts'
 import { formatText } from '../../text/format.ts'
@@ -15,7 +18,8 @@ import type { ChartFault } from '../result/chart-faults.ts'
 import { element, markupText, type Content, type Markup } from '../result/markup.ts'
 import { paragraphs, table, type Block } from '../sections.ts'
 import { pageWidth } from '../style.ts'
-import { availabilityAxis, axisMarkup, layoutDots } from './dot-plot.ts'
+import { serviceAxis, axisMarkup, layoutDots } from './dot-plot.ts'
+import { gridCell, gridCellMarkup, gridRows, setupLines, type GridRow } from './fault-grid.ts'
 import { rowCurves, timeAxis, type TimeFrame } from './row-curves.ts'
 import {
   columnTitles,
@@ -43,16 +47,22 @@ const sizes = rowSizes(pageWidth)
 const [curvesHeight, dotsHeight] = [88, 44]
 /** In Word a drawing cannot go on to the next page, so many rows make several. */
 const rowsPerDrawing = 6
+const [faultsPerDrawing, gridNameWidth, gridCurveHeight] = [3, 150, 56]
 const printStyle = `
 .compared { ${sizesStyle(sizes)}; --cell-size: 14px; margin: 8px 0 0; }
 .compared .compared-head { break-after: avoid; font-size: 12px; } h2.conclusion { --conclusion-size: 15px; margin: 6px 0; letter-spacing: 0; }`
 
 export function comparisonBlocks(results: ComparisonResults, language: Language): Block[] {
   const { conclusion, comparison, names } = results
-  const rows = rowViews(comparison, names, language)
-  const legend = legendTexts(comparison).map((text) => formatText(text, language))
+  const isTable = comparison.columns !== undefined
+  const rows = isTable ? [] : rowViews(comparison, names, language)
+  const legend = (isTable ? [] : legendTexts(comparison)).map((text) => formatText(text, language))
   const marks = wording(language)(
-    isHistogram(comparison) ? 'comparison.caption.bars' : 'comparison.caption.dots',
+    isTable
+      ? 'comparison.table.caption'
+      : isHistogram(comparison)
+        ? 'comparison.caption.bars'
+        : 'comparison.caption.dots',
   )
   const headline = conclusion.headline.map(({ text }) => text)
   return [
@@ -62,6 +72,7 @@ export function comparisonBlocks(results: ComparisonResults, language: Language)
       html: () => markupText(headlineMarkup(conclusion.headline, language)),
       text: () => paragraphs(joinSentences(headline, language)),
     },
+    ...gridBlocks(results, language),
     ...rows.flatMap((_, i) =>
       i % rowsPerDrawing === 0 ? rowsBlock(results, rows.slice(i, i + rowsPerDrawing), language) : [],
     ),
@@ -73,6 +84,83 @@ export function comparisonBlocks(results: ComparisonResults, language: Language)
     ),
     ...paragraphs(joinSentences(conclusion.details, language)),
   ]
+}
+
+/** The table of faults, in as many drawings as the page needs. Nothing for a comparison without columns. */
+function gridBlocks({ experiment, comparison, names }: ComparisonResults, language: Language): Block[] {
+  const say = wording(language)
+  const { columns = [], rows: cells } = comparison
+  const rows = gridRows(comparison, language)
+  const perDrawing = Math.ceil(columns.length / Math.ceil(columns.length / faultsPerDrawing))
+  const width = Math.floor((pageWidth - 2 * (sizes.padding + 1) - gridNameWidth) / perDrawing - sizes.gap)
+  const setupOf = ({ first }: GridRow): string[] => {
+    const { setup } = cells[first]!
+    if (setup === undefined) return []
+    const { protocol, timeout } = setup
+    const title = timeout && settingTitle({ ...experiment, protocol }, `config.${timeout.name}`, language)
+    return [
+      names[first]!.gloss,
+      ...setupLines(cells[first]!, language),
+      say('comparison.table.clients', { clients: setup.clients, requests: requestsText(setup.workload) }),
+      title ? say('text.setting', { title, value: say('text.milliseconds', { value: timeout.ms }) }) : '',
+    ].filter(Boolean)
+  }
+  const block = (shown: readonly GridRow[], from: number): Block => {
+    const part = <T>(all: readonly T[]): T[] => all.slice(from, from + perDrawing)
+    const titles = part(columns).map(({ fault }) => faultColumnTitle(fault, experiment, language))
+    const drawing = (): Markup =>
+      element(
+        'div',
+        {
+          class: 'compared wide',
+          tabindex: 0,
+          style: `--compared-columns: ${gridNameWidth}px repeat(${titles.length}, ${width}px)`,
+        },
+        element(
+          'div',
+          { class: 'compared-head' },
+          element('div', {}),
+          titles.map((title) => element('p', {}, title)),
+        ),
+        shown.map((row) =>
+          element(
+            'div',
+            { class: 'compared-row' },
+            element(
+              'div',
+              {},
+              element('h3', { class: 'row-name' }, names[row.first]!.name),
+              setupOf(row).map((line) => element('p', { class: 'row-gloss' }, line)),
+            ),
+            row.instead === null
+              ? part(row.cells).map((cell) =>
+                  gridCellMarkup(comparison, cell, { width, height: gridCurveHeight }, language),
+                )
+              : element('p', { class: 'row-problem' }, row.instead),
+          ),
+        ),
+      )
+    const textOf = (cell: number): string => {
+      const { lead, figure, reason } = gridCell(cells[cell]!, language)
+      return [lead, figure, reason].filter(Boolean).join(' · ')
+    }
+    return {
+      kind: 'figure',
+      isDrawing: true,
+      html: () => `<style>${comparisonStyle}${printStyle}</style>${markupText(drawing())}`,
+      text: () =>
+        table(
+          ['', ...titles],
+          shown.map((row) => [
+            [names[row.first]!.name, ...setupOf(row)].join(' · '),
+            ...part(row.cells).map(textOf),
+          ]),
+        ),
+    }
+  }
+  return range(0, rows.length, rowsPerDrawing).flatMap((row) =>
+    range(0, columns.length, perDrawing).map((from) => block(rows.slice(row, row + rowsPerDrawing), from)),
+  )
 }
 
 function rowsBlock(results: ComparisonResults, rows: readonly RowView[], language: Language): Block {
@@ -103,7 +191,7 @@ function picture(
 ): Markup {
   const untilUs = curvesEndUs(comparison)
   const frame = untilUs === null ? null : { width: sizes.curves, gutter: sizes.gutter, untilUs, language }
-  const axis = availabilityAxis(comparison, language)
+  const axis = serviceAxis(comparison, language)
   const cellsOf = ({ cells, curves, damage, dots, description }: RowView): Content => {
     const plot = { dots, axis, isHistogram: isHistogram(comparison), description }
     const drawing = { height: curvesHeight, damage, description, hasScale: false }

@@ -1,7 +1,8 @@
-/** Draws the availability of one row's runs: a dot per run or, for many seeds, a histogram. */
-import { group, least, min, nice, sum, ticks as roundTicks } from 'd3-array'
+/** Draws the lost time of one row's runs: a dot per run or, for many seeds, a histogram. */
+import { group, greatest, max, min, nice, sum, ticks as roundTicks } from 'd3-array'
 import { isDamaged } from '../../comparison/compared-run.ts'
 import type { Comparison, Dot } from '../../comparison/comparison.ts'
+import { badness } from '../../comparison/differences.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import { formatText } from '../../text/format.ts'
 import type { Language } from '../../text/language.ts'
@@ -34,10 +35,19 @@ const inset = 4
 const pitch = 6
 const ownNameHeight = 14
 
-/** The axis that all rows share. It has room for `ownValue`. */
-export function availabilityAxis({ rows }: Comparison, language: Language, ownValue = 1): PlotAxis {
+/** The axis that all rows share. It has room for `ownMs`. */
+export function serviceAxis({ rows, shown }: Comparison, language: Language, ownMs = 0): PlotAxis {
+  if (shown.service === 'availability') return availabilityAxis(rows, language)
+  const highest = max(rows, ({ dots }) => max(dots.service, ({ value }) => value)) ?? 0
+  const [, to] = nice(0, Math.max(highest, ownMs, 100), 4)
+  const labelOf = (tick: number): string =>
+    tick === to ? formatText(textFor('text.seconds', { value: tick / 1000 }), language) : String(tick / 1000)
+  return { scale: 'linear', ticks: [...new Set([...roundTicks(0, to, 3), to])], label: labelOf }
+}
+
+function availabilityAxis(rows: Comparison['rows'], language: Language): PlotAxis {
   const lowest = min(rows, ({ dots }) => min(dots.service, ({ value }) => value)) ?? 1
-  const [from] = nice(Math.min(lowest, ownValue, 0.9), 1, 4)
+  const [from] = nice(Math.min(lowest, 0.9), 1, 4)
   const labelOf = (tick: number): string => {
     const value = Number((100 * tick).toPrecision(6))
     return tick === 1 ? formatText(textFor('report.percent', { value }), language) : String(value)
@@ -137,7 +147,14 @@ function bars(bins: readonly Bin[], highest: number, bottom: number): Drawing {
       const height = Math.max(3, ((bottom - highest - 7) * countOf(alike)) / peak)
       top -= height
       return {
-        mark: { x, y: top, dot: { ...least(alike, ({ value }) => value)!, count: countOf(alike) } },
+        mark: {
+          x,
+          y: top,
+          dot: {
+            ...greatest(alike, ({ value, measure }) => badness(measure, value))!,
+            count: countOf(alike),
+          },
+        },
         shape: path(classes, outline({ x: x - width / 2, y: top, width, height }))!,
       }
     })

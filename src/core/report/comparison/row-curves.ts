@@ -1,7 +1,6 @@
-/** Draws a row's two curves, and the time axis that all rows share. */
+/** Draws a row's availability and, if data was damaged, its consistency, and the time axis that all rows share. */
 import { ticks as roundTicks } from 'd3-array'
 import type { MeanCurves } from '../../comparison/mean-curves.ts'
-import { measureValue } from '../../comparison/measure-text.ts'
 import type { Step } from '../../measure/curves/steps.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { formatText } from '../../text/format.ts'
@@ -23,6 +22,8 @@ export interface RowCurveSetup extends TimeFrame {
   /** The damage to the data, such as "stale reads"; null if there is none. */
   readonly damage: string | null
   readonly hasScale: boolean
+  /** Without names and figures, as in a cell of a table. */
+  readonly isBare?: boolean
   /** The playhead. */
   readonly atUs?: number | undefined
   /** The text alternative. */
@@ -42,7 +43,7 @@ const servedShare = 0.7
 const tickPitch = 90
 
 export function rowCurves(curves: MeanCurves, setup: RowCurveSetup): Markup {
-  const { width, gutter, height, damage, language, atUs } = setup
+  const { width, gutter, height, damage, language, atUs, isBare = false } = setup
   const say = (key: string, values?: CatalogueText['values']): string =>
     formatText(textFor(key, values), language)
   const x = positionIn(setup)
@@ -50,8 +51,10 @@ export function rowCurves(curves: MeanCurves, setup: RowCurveSetup): Markup {
     curve.flatMap(({ fromUs, value }, i) =>
       value === null ? [] : { left: x(fromUs), right: x(curve[i + 1]?.fromUs ?? curves.endUs), value },
     )
-  const servedBottom = Math.round(topInset + servedShare * (height - topInset - laneGap - bottomInset))
-  const [consistentTop, bottom] = [servedBottom + laneGap, height - bottomInset]
+  const bottom = height - bottomInset
+  const servedBottom =
+    damage === null ? bottom : Math.round(topInset + servedShare * (bottom - topInset - laneGap))
+  const consistentTop = servedBottom + laneGap
   const served = stretchesOf(curves.served)
   const consistent = stretchesOf(curves.consistent)
   const rings = [...new Set(curves.wrongUs.map((wrongUs) => 2 * Math.round(x(wrongUs) / 2)))]
@@ -70,25 +73,20 @@ export function rowCurves(curves: MeanCurves, setup: RowCurveSetup): Markup {
         )
       : label(`toned strong haloed end ${classes}`, left - 8, y, text)
 
-  function outageLabel(): Content {
-    if (curves.outage === null) return null
-    const lowest = Math.min(...served.map(({ value }) => value))
-    const dip = served.find(({ value }) => value <= lowest + 0.02)
-    if (dip === undefined) return null
-    const level = (1 + lowest) / 2
-    const left = served.findLast((one) => one.right <= dip.left && one.value > level)?.right ?? dip.left
-    const right =
-      served.find((one) => one.left >= dip.right && one.value > level)?.left ?? served.at(-1)!.right
-    const { runs: count, meanUs } = curves.outage
-    const time = measureValue('longestOutageMs', meanUs / 1000)
-    const text = say(count === curves.runs ? 'comparison.outage' : 'comparison.outage.some', {
-      time,
-      count,
-      runs: curves.runs,
-    })
-    return textWidth(text, smallBold) + 8 <= right - left
-      ? label('toned strong haloed middle tone-bad', (left + right) / 2, servedBottom - 6, text)
-      : beside('tone-bad', text, left, right, servedBottom - 6)
+  function faultLength(): Content {
+    const [from, until] = [
+      curves.faulty.findIndex(({ value }) => Boolean(value)),
+      curves.faulty.findLastIndex(({ value }) => Boolean(value)) + 1,
+    ]
+    if (from < 0) return null
+    const untilUs = curves.faulty[until]?.fromUs ?? curves.endUs
+    const value = Number(((untilUs - curves.faulty[from]!.fromUs) / 1_000_000).toFixed(1))
+    return label(
+      'soft end',
+      x(untilUs) - 4,
+      (topInset + servedBottom) / 2 + 4,
+      say('text.seconds', { value }),
+    )
   }
 
   return element(
@@ -117,24 +115,26 @@ export function rowCurves(curves: MeanCurves, setup: RowCurveSetup): Markup {
       { class: 'curve tone-served', 'data-row': 'availability' },
       lane(served, topInset, servedBottom),
     ),
-    element(
-      'g',
-      { class: `curve tone-${damage === null ? 'good' : 'unknown'}`, 'data-row': 'consistency' },
-      path('deficit', areaOf(consistent, consistentTop, bottom, consistentTop)),
-      lane(consistent, consistentTop, bottom),
-    ),
+    damage !== null &&
+      element(
+        'g',
+        { class: 'curve tone-unknown', 'data-row': 'consistency' },
+        path('deficit', areaOf(consistent, consistentTop, bottom, consistentTop)),
+        lane(consistent, consistentTop, bottom),
+      ),
     rings.map((cx) => element('circle', { class: 'ring thin tone-bad', cx, cy: bottom, r: 2.6 })),
-    name('availability', topInset, servedBottom),
-    name('consistency', consistentTop, bottom),
+    !isBare && name('availability', topInset, servedBottom),
+    !isBare && damage !== null && name('consistency', consistentTop, bottom),
     setup.hasScale &&
       gutter > 0 && [
         label('soft end', gutter - 8, topInset + 5, say('report.percent', { value: 100 })),
         label('soft end', gutter - 8, servedBottom + 3, '0'),
       ],
-    outageLabel(),
     damage !== null &&
       rings.length > 0 &&
       beside('tone-bad', damage, Math.min(...rings), Math.max(...rings), bottom - 3),
+    // A cell has no time axis.
+    isBare && setup.hasScale && faultLength(),
     atUs !== undefined && path('playhead', steps`M${x(atUs)} 0V${height}`),
   )
 }

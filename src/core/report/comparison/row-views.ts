@@ -11,18 +11,19 @@ import {
 } from '../../comparison/comparison.ts'
 import { joinSentences } from '../../comparison/conclusion.ts'
 import { columns, type Column } from '../../comparison/differences.ts'
-import { statedStandings } from '../../comparison/headline.ts'
+import { statedDifferences } from '../../comparison/headline.ts'
 import { chartedSeedsMax, type MeanCurves } from '../../comparison/mean-curves.ts'
 import { measureName, measureValue } from '../../comparison/measure-text.ts'
-import { setupText } from '../../comparison/row-setup.ts'
+import { isLasting } from '../../comparison/outcome.ts'
+import { otherCourses, outcomeFigure, outcomeText } from '../../comparison/outcome-text.ts'
 import type { Sentence } from '../../comparison/row-wording.ts'
-import type { RankedMeasure } from '../../comparison/standings.ts'
 import { withChangesExpanded } from '../../experiment/setting-value.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { formatKey, formatText } from '../../text/format.ts'
 import type { Language } from '../../text/language.ts'
 import { icon, type IconName, type Tone } from '../result/icons.ts'
 import { element, type Markup } from '../result/markup.ts'
+import { setupLines } from './fault-grid.ts'
 
 export interface RowName {
   readonly name: string
@@ -62,11 +63,9 @@ export type RowSizes = {
 /** A narrower picture scrolls sideways. */
 const widthMin = 660
 const hitsMax = 3
-/** Of the run's duration. */
-const lateShareMin = 0.1
 const wideWidthMin = 1000
 /** The measures that have no figure of their own, by the column in which they are given if the headline names them. */
-const otherMeasures: { readonly [column in Column]: readonly (RankedMeasure & ComparedMetric)[] } = {
+const otherMeasures: { readonly [column in Column]: readonly ComparedMetric[] } = {
   data: ['staleReads'],
   service: ['refusedShare', 'failoverMs', 'longestOutageMs'],
   cost: ['falseSuspicions', 'detectionMsMean', 'keysMovedShare'],
@@ -80,7 +79,7 @@ export function rowSizes(available: number): RowSizes {
   const fixed = {
     name: share(0.145, 176),
     data: share(0.13, 128),
-    service: share(0.16, 148),
+    service: share(0.2, 210),
     cost: share(0.13, 124),
   }
   const rest = width - 2 * (padding + 1) - 4 * gap - fixed.name - fixed.data - fixed.service - fixed.cost
@@ -120,13 +119,12 @@ export function legendTexts(comparison: Comparison): CatalogueText[] {
 
 export function rowViews(comparison: Comparison, names: readonly RowName[], language: Language): RowView[] {
   const say = (text: CatalogueText): string => formatText(text, language)
-  const stated = statedStandings(comparison)
+  const stated = statedDifferences(comparison)
   const isBlocking = comparison.rows.some(blocks)
   return comparison.rows.slice(0, drawnRowsMax).map((row, index) => {
     const { name } = names[index]!
     const isSystem = withChangesExpanded(row.settings).some(({ path }) => path === 'protocol')
-    const setup = isSystem && row.setup !== undefined ? say(setupText(row.setup)) : ''
-    const gloss = [!setup.includes(names[index]!.gloss) && names[index]!.gloss, setup]
+    const gloss = [names[index]!.gloss, ...(isSystem ? setupLines(row, language) : [])]
       .filter(Boolean)
       .join(' · ')
     const cells = columns.map((column): CellView => {
@@ -164,7 +162,7 @@ export function rowViews(comparison: Comparison, names: readonly RowName[], lang
   })
 }
 
-/** Why the row is not ranked, what its faults hit if that is not what they hit in the own row, and what else differs. */
+/** The reason of its outcome, why the row is not ranked, what its faults hit if that is not what they hit in the own row, and what else differs. */
 function noteOf(row: ComparisonRow, own: ComparisonRow, language: Language): string {
   const hitsOf = ({ setup }: ComparisonRow): string[] =>
     (setup?.hits ?? []).map((hit) => formatText(hit, language, { initial: 'upper' }))
@@ -175,10 +173,10 @@ function noteOf(row: ComparisonRow, own: ComparisonRow, language: Language): str
   const hits = isOwn === true || missesFault ? [] : hitsOf(row).filter((hit, i) => !isSaid(hit, i))
   const reason = setup?.exclusion ?? textFor('comparison.row.missesFault')
   const texts = [
+    ...(row.outcome?.unfit === null && row.outcome.reason !== null ? [row.outcome.reason] : []),
     ...(missesFault ? [textFor('repeat.excluded', { reason })] : []),
     ...hits.slice(0, hitsMax).map((hit) => textFor('comparison.row.hit', { hit })),
     ...(setup?.notes ?? []),
-    ...lateStartTexts(row, own),
   ]
   return joinSentences(
     texts.map((text) => formatText(text, language)),
@@ -186,20 +184,10 @@ function noteOf(row: ComparisonRow, own: ComparisonRow, language: Language): str
   )
 }
 
-/** Availability counts from the start of service, so a row that starts late divides its outages by a shorter time. */
-function lateStartTexts({ curves }: ComparisonRow, own: ComparisonRow): CatalogueText[] {
-  const [startUs, ownUs] = [curves, own.curves].map(
-    (one) => one?.served.find(({ value }) => value !== null)?.fromUs,
-  )
-  if (startUs === undefined || ownUs === undefined || startUs - ownUs < lateShareMin * curves!.endUs)
-    return []
-  return [textFor('comparison.row.lateStart', { time: measureValue('longestOutageMs', startUs / 1000) })]
-}
-
-/** `Seed 3: 76.8 %, stale reads` */
-export function dotText({ seed, count, value, data }: Dot): CatalogueText {
+/** `Seed 3: 600 ms, stale reads` */
+export function dotText({ measure, seed, count, value, data }: Dot): CatalogueText {
   const figure = textFor('story.list', {
-    first: measureValue('availability', value),
+    first: measureValue(measure, value),
     second: textFor(`comparison.dot.${data}`),
   })
   return textFor(count === 1 ? 'comparison.dot' : 'comparison.bar', { seed, figure, count })
@@ -226,7 +214,8 @@ interface Answer {
   readonly mark?: readonly [IconName, Tone]
 }
 
-function answerOf({ damaged, undecided, mean }: ComparisonRow, column: Column): Answer {
+function answerOf({ damaged, undecided, mean, outcome }: ComparisonRow, column: Column): Answer {
+  if (column === 'service' && outcome !== null) return { text: outcomeText(outcome) }
   if (column !== 'data') {
     const measure = column === 'service' ? 'availability' : 'latencyP50Ms'
     const value = mean[measure]
@@ -239,20 +228,24 @@ function answerOf({ damaged, undecided, mean }: ComparisonRow, column: Column): 
 }
 
 function remarksOf(row: ComparisonRow, column: Column, isBlocking: boolean): (CatalogueText | null)[] {
-  const { runs, stopped, blocked, mean } = row
+  const { runs, stopped, blocked, mean, outcome } = row
   if (column === 'data') return dataRemarks(row)
-  if (column === 'service')
-    return [stopped && textFor('comparison.cell.stopped', { count: stopped.runs, runs })]
+  if (column === 'service') {
+    const time = measureValue('inDoubtMsMax', blocked?.longestMs ?? 0)
+    return [
+      ...(outcome === null ? [] : [outcomeFigure(outcome), ...otherCourses(outcome)]),
+      isLasting(outcome)
+        ? null
+        : stopped && textFor('comparison.cell.stopped', { count: stopped.runs, runs }),
+      isBlocking && blocked !== null
+        ? textFor('comparison.cell.blocked', { time, count: blocked.runs, runs })
+        : null,
+    ]
+  }
   const messages = mean.messagesPerAnswer
-  const time = measureValue('inDoubtMsMax', blocked?.longestMs ?? 0)
-  return [
-    messages === null || stopsMostly(row)
-      ? null
-      : textFor('comparison.cell.messages', { value: Number(messages.toFixed(messages < 10 ? 1 : 0)) }),
-    isBlocking && blocked !== null
-      ? textFor('comparison.cell.blocked', { time, count: blocked.runs, runs })
-      : null,
-  ]
+  return messages === null || stopsMostly(row)
+    ? []
+    : [textFor('comparison.cell.messages', { value: Number(messages.toFixed(messages < 10 ? 1 : 0)) })]
 }
 
 function dataRemarks({ runs, damaged, undecided, damage, guarantee }: ComparisonRow): CatalogueText[] {

@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import type { SavedCampaign } from '../../../contract/campaign.ts'
 import { settingTitle } from '../../../core/comparison/setting-label.ts'
+import { systemSettingOf } from '../../../core/experiment/setting-value.ts'
 import Icon from '../../kit/Icon.vue'
 import { currentLanguage, t } from '../../kit/text/text.ts'
 import { useOpenComparison } from '../../stores/actions/use-open-comparison.ts'
@@ -28,7 +29,9 @@ function nameOf({ plan }: SavedCampaign): string {
 
 function describe({ plan, runs, of }: SavedCampaign): string {
   return [
-    ...plan.grid.map(({ path }) => settingTitle(plan.experiment, path, currentLanguage.value)),
+    ...plan.grid
+      .filter(({ path }) => systemSettingOf(path) === null)
+      .map(({ path }) => settingTitle(plan.experiment, path, currentLanguage.value)),
     t('comparison.seeds', { count: plan.seeds.upTo - plan.seeds.from + 1 }),
     ...(runs < of ? [t('campaign.progress', { done: runs, of })] : []),
   ].join(' · ')

@@ -1,6 +1,7 @@
 /** Starts the experiment of one of the Experiment tab's rows, live if it can. */
 import { computed, type ComputedRef } from 'vue'
 import type { Setting } from '../../../contract/campaign.ts'
+import { systemSettingOf } from '../../../core/experiment/setting-value.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { t } from '../../kit/text/text.ts'
 import { useComparison } from '../run/comparison.ts'
@@ -47,8 +48,10 @@ export function useRowStarts(): RowStarts {
     rows: computed(() => {
       const isShown = stage.view === 'experiment' && comparison.pair === null && comparison.savedRuns === null
       const cells = (isShown && comparison.shown?.result.cells) || []
-      return cells.flatMap((cell, index) =>
-        cell.problem === undefined ? { index, settings: cell.settings } : [],
+      return cells.flatMap(({ problem, settings: all }, index) =>
+        problem === undefined
+          ? { index, settings: all.filter(({ path }) => systemSettingOf(path) === null) }
+          : [],
       )
     }),
     start: (row) => notices.attempt(() => start(row)),

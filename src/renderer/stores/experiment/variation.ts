@@ -5,6 +5,7 @@ import { canonicalJson } from '../../../core/base/canonical-json.ts'
 import { hashOf } from '../../../core/base/hash.ts'
 import type { Json } from '../../../core/base/json.ts'
 import { ownValue } from '../../../core/comparison/own-value.ts'
+import { faultPath } from '../../../core/comparison/ready-faults.ts'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import { shownSeconds } from '../../../core/experiment/sandbox.ts'
 import { changesPath } from '../../../core/experiment/setting-value.ts'
@@ -13,7 +14,7 @@ export const noVariation: Variation = { grid: [] }
 export const defaultSeedCount = 20
 
 export function rowCountOf({ grid }: Variation): number {
-  return grid.reduce((count, { values }) => count * values.length, 1)
+  return grid.reduce((count, { path, values }) => count * (path === faultPath ? 1 : values.length), 1)
 }
 
 export function hasRandomFaults({ swarm, generator }: Variation): boolean {
@@ -52,7 +53,8 @@ export function planOf(experiment: Experiment, varied: Variation, fromRun?: stri
   return {
     experiment: { ...experiment, driver: 'simulated', durationSeconds: shownSeconds(experiment) },
     source: 'experiment.json',
-    grid: varied.grid,
+    // The cells of a row are consecutive.
+    grid: varied.grid.toSorted((a, b) => Number(a.path === faultPath) - Number(b.path === faultPath)),
     seeds: { from, upTo: from + count - 1 },
     swarm: varied.swarm === true,
     byMeaning: true,

@@ -8,6 +8,7 @@ import { apiClient } from '../../api/api-client.ts'
 import { useDraft } from '../experiment/draft.ts'
 import { draftOfPlan, hasRows, planKey, planOf } from '../experiment/variation.ts'
 import { useCampaigns } from '../library/campaigns.ts'
+import { useRuns } from '../library/runs.ts'
 import { usePlace } from '../ui/place.ts'
 import { useEditor } from './editor.ts'
 import { useReplay } from './replay.ts'
@@ -24,6 +25,7 @@ export const useComparison = defineStore('comparison', () => {
   const editor = useEditor()
   const replay = useReplay()
   const place = usePlace()
+  const runs = useRuns()
   /** The plan that was asked for, until the host has accepted it. `problem` says why it has not. */
   const request = shallowRef<{
     readonly key: string
@@ -47,7 +49,10 @@ export const useComparison = defineStore('comparison', () => {
     const isSaved = place.compared?.kind === 'comparison'
     if (driverCapabilities[editor.experiment.driver].needsLaunch || !(isSaved || hasRows(draft.varied)))
       return null
-    return planOf(named(editor.experiment), draft.varied, draft.current.fromRun?.id)
+    const runId = editor.fromRun?.id
+    // A saved comparison keeps its name, by which it is recognized.
+    const name = isSaved ? undefined : runs.runs.find(({ id }) => id === runId)?.givenName
+    return planOf(named({ ...editor.experiment, ...(name !== undefined && { name }) }), draft.varied, runId)
   })
   const key = computed(() => plan.value && planKey(plan.value))
   /** The host's campaign, if it is that of the plan. */

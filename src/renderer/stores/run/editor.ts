@@ -103,6 +103,12 @@ export const useEditor = defineStore('editor', () => {
       ...(isListed && { fromRun: { id: workbench.runId!, key: situationKey(own) } }),
     }
   })
+  /** The saved run that a comparison of the draft belongs to: the draft's own latest run, or else the one that it came from. */
+  const fromRun = computed(
+    () =>
+      (draftRun.value?.runId === workbench.runId && !draft.isViewing && runDraft.value?.fromRun) ||
+      draft.current.fromRun,
+  )
   /** The draft is not the shown run's experiment: it has been edited since, or the run is that of one of its rows. */
   const isApart = computed(() => isOfRow.value || apart.value.runIds.includes(workbench.runId ?? ''))
 
@@ -228,5 +234,5 @@ export const useEditor = defineStore('editor', () => {
   )
 
   const state = { experiment, protocol, rejected, problems, invalidFields, lock, isBusy, runDraft, isApart }
-  return { ...state, start, finishAndEdit, record, closeRun }
+  return { ...state, fromRun, start, finishAndEdit, record, closeRun }
 })

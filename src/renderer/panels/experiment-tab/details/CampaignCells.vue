@@ -1,21 +1,15 @@
 <script setup lang="ts">
-/** Every metric of a campaign with its confidence interval: in tables, and in plots over the first setting. */
-import { computed, ref } from 'vue'
-import type { CampaignCell, CampaignState, Setting } from '../../../../contract/campaign.ts'
+/** Every metric of a campaign with its confidence interval. */
+import { computed } from 'vue'
+import type { CampaignState, Setting } from '../../../../contract/campaign.ts'
 import { rowLabel, settingTitle } from '../../../../core/comparison/setting-label.ts'
-import { intervalText, measureTables, shownInterval } from '../../../../core/measure/campaign-tables.ts'
-import { wilsonInterval, type Interval } from '../../../../core/measure/interval.ts'
+import { intervalText, measureTables } from '../../../../core/measure/campaign-tables.ts'
 import { campaignMetrics, siteMeasures, type CampaignMeasure } from '../../../../core/measure/metric-keys.ts'
 import { metricTitle } from '../../../../core/measure/metric-title.ts'
-import { drawSwatch, type LineStyle } from '../../../../core/report/plot.ts'
-import { MarkupView } from '../../../kit/drawing/markup-view.ts'
-import { seriesStyle } from '../../../kit/drawing/series-style.ts'
 import Hint from '../../../kit/Hint.vue'
 import { currentLanguage, localize, t } from '../../../kit/text/text.ts'
-import CampaignPlot from './CampaignPlot.vue'
 
 const { state } = defineProps<{ state: CampaignState }>()
-const plotsAreOpen = ref(false)
 
 const labelOf = (settings: readonly Setting[]): string =>
   settings
@@ -28,59 +22,13 @@ const definitionOf = (name: CampaignMeasure): string | undefined =>
 const titles = computed(() =>
   state.plan.grid.map(({ path }) => settingTitle(state.plan.experiment, path, currentLanguage.value)),
 )
-/** A line for each combination of the other settings. The first setting changes slowest. */
-const series = computed(() => {
-  const { cells } = state.result
-  const count = cells.length / (state.plan.grid[0]?.values.length ?? 1)
-  return cells.slice(0, count).map(({ settings }, index) => ({
-    name: labelOf(settings.slice(1)),
-    style: {
-      colour: seriesStyle(index).token,
-      dash: [[], [6, 3], [2, 3], [8, 3, 2, 3]][index % 4]!,
-      mark: 'line',
-    } satisfies LineStyle,
-    cells: cells.filter((_, cell) => cell % count === index),
-  }))
-})
-const labels = computed(() => series.value[0]!.cells.map(({ settings }) => labelOf(settings.slice(0, 1))))
 const tables = computed(() => measureTables(state.result.cells))
 const siteRows = computed(() =>
   state.result.cells.flatMap((cell) => (cell.sites ?? []).map((site) => ({ cell, site }))),
 )
-/** A count that is zero everywhere appears in its table only. */
-const plots = computed(() =>
-  [
-    plotOf('failedShare', failedPercent),
-    ...tables.value.flatMap(({ measures }) =>
-      measures.map((name) => plotOf(name, (cell) => shownInterval(cell.measures[name], name))),
-    ),
-  ].filter(({ name, lines }) =>
-    lines.some(({ intervals }) =>
-      intervals.some((one) => one !== null && (one.mean > 0 || name === 'availability')),
-    ),
-  ),
-)
-
-function plotOf(name: CampaignMeasure | 'failedShare', intervalOf: (cell: CampaignCell) => Interval | null) {
-  return {
-    name,
-    lines: series.value.map(({ style, cells }) => ({ style, intervals: cells.map(intervalOf) })),
-  }
-}
-
-/** The earlier-definition marker is part of the title, so that an exported plot includes it. */
-function titleOf(name: CampaignMeasure | 'failedShare'): string {
-  const title =
-    name === 'failedShare' ? t('campaign.failedShare') : localize(metricTitle(campaignMetrics[name]))
-  return state.result.earlierDefinition.some((measure) => measure === name)
-    ? t('campaign.earlierTitle', { title })
-    : title
-}
-
-function failedPercent({ failed, runs }: CampaignCell): Interval | null {
-  if (runs === 0) return null
-  const [low, high] = wilsonInterval(failed, runs)
-  return { mean: (100 * failed) / runs, low: 100 * low, high: 100 * high, runs }
+function titleOf(name: CampaignMeasure): string {
+  const title = localize(metricTitle(campaignMetrics[name]))
+  return state.result.earlierDefinition.includes(name) ? t('campaign.earlierTitle', { title }) : title
 }
 </script>
 
@@ -160,67 +108,12 @@ function failedPercent({ failed, runs }: CampaignCell): Interval | null {
         </tbody>
       </table>
     </div>
-    <details
-      v-if="state.result.cells.length > 1"
-      @toggle="plotsAreOpen = ($event.target as HTMLDetailsElement).open"
-    >
-      <summary>{{ t('campaign.plots') }}</summary>
-      <template v-if="plotsAreOpen">
-        <p v-if="series.length > 1" class="legend">
-          <span class="soft">{{ titles.slice(1).join(', ') }}</span>
-          <span v-for="({ name, style }, index) in series" :key="index">
-            <svg class="plotted" width="24" height="12" aria-hidden="true">
-              <MarkupView :markup="drawSwatch(style, 0, 6, 24)" />
-            </svg>
-            {{ name }}
-          </span>
-        </p>
-        <div class="plots">
-          <CampaignPlot
-            v-for="{ name, lines } in plots"
-            :key="name"
-            :title="titleOf(name)"
-            :setting="titles[0]!"
-            :labels="labels"
-            :series="lines"
-            :values="state.plan.grid[0]!.values"
-          />
-        </div>
-      </template>
-    </details>
   </section>
 </template>
 
 <style scoped>
-summary {
-  margin: 12px 0;
-  color: var(--accent);
-  font-weight: 600;
-  cursor: pointer;
-}
-
 .about {
   margin: 4px 0 8px;
-}
-
-.legend > span {
-  display: flex;
-  gap: 6px;
-  align-items: center;
-}
-
-.legend {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 4px 16px;
-  margin: 0 0 8px;
-}
-
-.plots {
-  display: grid;
-  grid-template-columns: repeat(auto-fit, minmax(300px, 1fr));
-  gap: 16px;
-  margin-bottom: 16px;
 }
 
 .scroll {

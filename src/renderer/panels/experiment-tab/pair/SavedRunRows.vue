@@ -21,11 +21,17 @@ const titleOf = useRunTitle()
 const paneSize = useElementSize(useTemplateRef<HTMLElement>('pane'), { width: 1366, height: 670 })
 const headlineHeight = 84
 
+// The others stay when a run has been deleted.
 const runs = useQuery(
-  (...all: string[]) => Promise.all(all.map((id) => apiClient().request('runs.open', id))),
+  (...all: string[]) => Promise.allSettled(all.map((id) => apiClient().request('runs.open', id))),
   () => [...ids],
 )
-const { details, error } = useComparedDetails(() => runs.data.value ?? [])
+const { details, error } = useComparedDetails(() =>
+  (runs.data.value ?? []).flatMap((one) => (one.status === 'fulfilled' ? one.value : [])),
+)
+const missing = computed(() =>
+  (runs.data.value ?? []).flatMap((one) => (one.status === 'rejected' ? (one.reason as Error) : [])),
+)
 const names = computed(() =>
   details.value.map(({ summary, experiment }, i) => ({
     name: `${'ABCDEF'[i]!}: ${titleOf(summary)}`,
@@ -33,16 +39,18 @@ const names = computed(() =>
   })),
 )
 const compared = computed(() => (details.value.length === 0 ? null : savedComparison(details.value)))
-const failure = computed(() => runs.error.value ?? error.value)
 </script>
 
 <template>
   <div ref="pane" class="pane" data-testid="saved-rows">
-    <ReadFailure v-if="failure" :error="failure" />
+    <ReadFailure v-if="error" :error="error" />
+    <p v-else-if="missing.length === ids.length" class="empty" role="alert">{{ missing[0]!.message }}</p>
     <p v-else-if="compared === null" class="empty" role="status">{{ t('compare.opening') }}</p>
     <div v-else data-picture>
       <div class="top">
-        <ConclusionText :conclusion="compared.conclusion" />
+        <ConclusionText :conclusion="compared.conclusion">
+          {{ missing.map(({ message }) => message).join(t('text.sentenceSeparator')) }}
+        </ConclusionText>
         <button class="button" type="button" data-no-picture @click="place.go({ compared: null })">
           {{ t('comparison.back') }}
         </button>
@@ -51,7 +59,7 @@ const failure = computed(() => runs.error.value ?? error.value)
         :comparison="compared.comparison"
         :names="names"
         :height="paneSize.height.value - headlineHeight"
-        @open="(row) => openRun(ids[row]!)"
+        @open="(row) => openRun(details[row]!.summary.id)"
       />
     </div>
   </div>

@@ -1,10 +1,10 @@
 <script setup lang="ts">
-/** A row per value: its two curves, and a column each for data, service and cost. The slot `faults` is above the curves. */
+/** A row per value: its curves, and a column each for data, service and cost. The slot `faults` is above the curves. */
 import { computed, shallowRef, useTemplateRef } from 'vue'
 import type { Comparison, Dot } from '../../../../core/comparison/comparison.ts'
 import { columns } from '../../../../core/comparison/differences.ts'
 import { meanCurves } from '../../../../core/comparison/mean-curves.ts'
-import { availabilityAxis, axisMarkup } from '../../../../core/report/comparison/dot-plot.ts'
+import { serviceAxis, axisMarkup } from '../../../../core/report/comparison/dot-plot.ts'
 import { rowCurves, timeAxis, timeAxisHeight } from '../../../../core/report/comparison/row-curves.ts'
 import {
   columnTitles,
@@ -68,7 +68,7 @@ const frame = computed(() => {
   const { curves, gutter } = sizes.value
   return endUs === null ? null : { width: curves, gutter, untilUs: endUs, language: currentLanguage.value }
 })
-const axis = computed(() => comparison && availabilityAxis(comparison, currentLanguage.value, own?.value))
+const axis = computed(() => comparison && serviceAxis(comparison, currentLanguage.value, own?.value))
 const curvesHeight = computed(() => {
   const notes = noteHeight * rows.value.filter(({ note }) => note !== '').length
   const room = height - headSize.height.value - timeAxisHeight - notes
@@ -137,6 +137,7 @@ function seek({ clientX, currentTarget }: MouseEvent): void {
           <template v-else>{{ row.name }}</template>
         </h3>
         <p class="row-gloss">{{ row.gloss }}</p>
+        <slot name="setup" :row="comparison!.rows[row.index]!" />
         <span v-if="actionsOf" class="actions" data-no-picture>
           <ActionMenu
             :label="t('comparison.rowMenu', { name: row.name })"
@@ -230,6 +231,15 @@ function seek({ clientX, currentTarget }: MouseEvent): void {
   bottom: 0;
   left: -6px;
   color: var(--text-soft);
+}
+
+.title:has(.timeout) {
+  padding-bottom: 4px;
+}
+
+.title:has(.timeout) .actions {
+  right: 0;
+  left: auto;
 }
 
 .deadline {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The availability of one row's runs. Pointing, or the arrow keys, choose a run; a click, or Enter, opens it. */
+/** The lost time of one row's runs. Pointing, or the arrow keys, choose a run; a click, or Enter, opens it. */
 import { computed, ref, watch } from 'vue'
 import type { Dot } from '../../../../core/comparison/comparison.ts'
 import { layoutDots, type DotMark, type DotPlotSetup } from '../../../../core/report/comparison/dot-plot.ts'

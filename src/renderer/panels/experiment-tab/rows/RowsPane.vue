@@ -3,6 +3,7 @@
 import { computed, ref, useTemplateRef } from 'vue'
 import { runNameLengthMax } from '../../../../contract/run.ts'
 import { conclusionOf, joinSentences } from '../../../../core/comparison/conclusion.ts'
+import { faultPath } from '../../../../core/comparison/ready-faults.ts'
 import { rowLabel } from '../../../../core/comparison/setting-label.ts'
 import { reportedVerdicts } from '../../../../core/experiment/budget/liveness.ts'
 import { isHistogram, legendTexts } from '../../../../core/report/comparison/row-views.ts'
@@ -27,8 +28,13 @@ import CampaignGroups from '../details/CampaignGroups.vue'
 import FirstDifference from '../details/FirstDifference.vue'
 import ProblemList from '../schedule/ProblemList.vue'
 import ScheduleChart from '../schedule/ScheduleChart.vue'
+import AddFault from './AddFault.vue'
 import ComparisonRows from './ComparisonRows.vue'
 import ConclusionText from './ConclusionText.vue'
+import FaultGrid from './FaultGrid.vue'
+import RowTimeout from './RowTimeout.vue'
+import SweepChart from './SweepChart.vue'
+import { useFaultColumns } from './use-fault-columns.ts'
 import { useOwnRun } from './use-own-run.ts'
 import { useRows } from './use-rows.ts'
 
@@ -44,6 +50,7 @@ const rowStarts = useRowStarts()
 const titleOf = useRunTitle()
 const { drawn, isStale, hold, isLoaded } = useRows()
 const own = useOwnRun(() => drawn.value)
+const { faults } = useFaultColumns()
 const schedule = useTemplateRef('schedule')
 const details = useTemplateRef('details')
 const paneSize = useElementSize(useTemplateRef<HTMLElement>('pane'), { width: 1366, height: 630 })
@@ -58,6 +65,12 @@ const footHeight = 28
 
 /** The campaign, if it is that of the draft as it is. */
 const state = computed(() => (isStale.value ? null : drawn.value))
+const isTable = computed(() => faults.value.length > 0)
+/** The rows from before the first column was added, or the last removed, cannot stand in for the new ones. */
+const fitting = computed(() => {
+  const compared = drawn.value?.comparison ?? null
+  return (compared?.columns !== undefined) === isTable.value ? compared : null
+})
 const problem = computed(() => comparison.requested?.problem ?? comparison.shown?.problem ?? null)
 const isSimulating = computed(
   () => !isLoaded.value || comparison.requested?.problem === null || comparison.shown?.isRunning === true,
@@ -112,15 +125,21 @@ const action = computed(() => {
 })
 const legend = computed(() => {
   const compared = drawn.value?.comparison
-  if (compared === undefined) return ''
+  if (compared === undefined || isTable.value) return ''
   const hint = t(isHistogram(compared) ? 'comparison.hint.bars' : 'comparison.hint.dots')
   return joinSentences([...legendTexts(compared).map((text) => localize(text)), hint], currentLanguage.value)
 })
 
 /** Saves a run of a row under a name that says which it is, and returns its id. */
 async function save(row: number, seed: number): Promise<string> {
-  const { result, plan } = drawn.value!
-  const values = { name: titleOf(plan.experiment.name), row: names.value[row]!.change, seed: String(seed) }
+  const { result, plan, comparison: compared } = drawn.value!
+  const fault = result.cells[row]!.settings.filter(({ path }) => path === faultPath)
+  const { change } = rowLabel(
+    plan.experiment,
+    [...compared.rows[row]!.settings, ...fault],
+    currentLanguage.value,
+  )
+  const values = { name: titleOf(plan.experiment.name), row: change, seed: String(seed) }
   const name = t(result.cells.length > 1 ? 'comparison.runName' : 'comparison.runName.seed', values)
   const id = await apiClient().request('campaigns.saveRun', result.cells[row]!.settings, seed)
   await apiClient().request('runs.rename', id, name.slice(-runNameLengthMax))
@@ -198,8 +217,19 @@ function toggleDetails(): void {
         </button>
         <ProblemList class="problems" @open="schedule?.open($event)" />
       </div>
+      <FaultGrid
+        v-if="isTable"
+        :comparison="fitting"
+        :names="names"
+        :height="paneSize.height.value - topSize.height.value - footHeight"
+        :is-stale="isStale"
+        @open="open"
+      >
+        <template #own><ScheduleChart ref="schedule" :gutter="100" /></template>
+      </FaultGrid>
       <ComparisonRows
-        :comparison="drawn?.comparison ?? null"
+        v-else
+        :comparison="fitting"
         :names="names"
         :height="paneSize.height.value - topSize.height.value - footHeight"
         :until-us="1_000_000 * comparison.plan!.experiment.durationSeconds"
@@ -212,6 +242,7 @@ function toggleDetails(): void {
         <template #faults="{ gutter }">
           <ScheduleChart ref="schedule" :gutter="gutter" />
         </template>
+        <template #setup="{ row }"><RowTimeout :row="row" /></template>
       </ComparisonRows>
       <div class="foot">
         <button
@@ -223,6 +254,7 @@ function toggleDetails(): void {
         >
           {{ t('comparison.addSystem') }}
         </button>
+        <AddFault v-if="!isTable" />
         <p class="soft">{{ legend }}</p>
         <button
           class="link"
@@ -236,6 +268,7 @@ function toggleDetails(): void {
           {{ t('page.details') }}<Icon name="next" />
         </button>
       </div>
+      <SweepChart v-if="state !== null && !state.isRunning" :state="state" />
     </div>
     <div v-if="detailsAreOpen" ref="details" class="details">
       <section v-if="conclusion !== null">
@@ -252,7 +285,7 @@ function toggleDetails(): void {
         />
         <CampaignCells :state="state" />
         <FirstDifference
-          v-if="names.length > 1 && !draft.isLab"
+          v-if="names.length > 1 && !isTable && !draft.isLab"
           :key="state.id"
           :state="state"
           :names="names"

@@ -7,11 +7,12 @@ import { useDraft } from '../../../stores/experiment/draft.ts'
 import { hasRandomFaults, situationKey } from '../../../stores/experiment/variation.ts'
 import { useQuery } from '../../../stores/host/use-query.ts'
 import { useRuns } from '../../../stores/library/runs.ts'
+import { useEditor } from '../../../stores/run/editor.ts'
 import { useWorkbench } from '../../../stores/run/workbench.ts'
 
 export interface OwnRun {
   readonly row: number
-  /** Its availability. */
+  /** Its lost time. */
   readonly value: number
   readonly name: string
 }
@@ -19,21 +20,22 @@ export interface OwnRun {
 /** Null once the faults or the settings have been edited, since no row then repeats the run. */
 export function useOwnRun(state: () => CampaignState | null): ComputedRef<OwnRun | null> {
   const draft = useDraft()
+  const editor = useEditor()
   const runs = useRuns()
   const workbench = useWorkbench()
   /** It may have been deleted. */
   const exists = (id: string): boolean => id === workbench.runId || runs.runs.some((run) => run.id === id)
-  if (draft.current.fromRun !== undefined && !exists(draft.current.fromRun.id)) void runs.load()
+  if (editor.fromRun !== undefined && !exists(editor.fromRun.id)) void runs.load()
   const { data } = useQuery('runs.open', () => {
-    const { fromRun } = draft.current
+    const { fromRun } = editor
     const isRepeated = fromRun?.key === situationKey(draft.experiment) && !hasRandomFaults(draft.varied)
     return isRepeated && state() !== null && exists(fromRun.id) ? [fromRun.id] : null
   })
   return computed(() => {
     const row = state()?.comparison.rows.findIndex(({ isOwn }) => isOwn) ?? -1
-    const value = data.value?.measures.availability ?? null
+    const value = data.value?.measures.lostMs ?? null
     const isLive = driverCapabilities[draft.experiment.driver].hasNodeThreads
-    return row < 0 || value === null
+    return row < 0 || state()!.comparison.shown.service !== 'lostMs' || value === null
       ? null
       : { row, value, name: t(isLive ? 'comparison.ownLiveRun' : 'comparison.ownRun') }
   })

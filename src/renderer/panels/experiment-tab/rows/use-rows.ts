@@ -3,7 +3,7 @@ import { computed, watch, type ComputedRef } from 'vue'
 import type { CampaignState } from '../../../../contract/campaign.ts'
 import { useQuery } from '../../../stores/host/use-query.ts'
 import { useDraft } from '../../../stores/experiment/draft.ts'
-import { rowCountOf, seedCountOf } from '../../../stores/experiment/variation.ts'
+import { seedCountOf } from '../../../stores/experiment/variation.ts'
 import { useCampaigns } from '../../../stores/library/campaigns.ts'
 import { useComparison } from '../../../stores/run/comparison.ts'
 import { useEditor } from '../../../stores/run/editor.ts'
@@ -48,7 +48,8 @@ export function useRows(): Rows {
     // The simulations would take the processor from a live cluster.
     if (session.isActive) return 'running'
     const isLong = (comparison.plan?.experiment.durationSeconds ?? 0) > precomputedSecondsMax
-    return isLong || rowCountOf(draft.varied) * seedCountOf(draft.varied) > automaticRunsMax ? 'long' : null
+    const cells = draft.varied.grid.reduce((count, { values }) => count * values.length, 1)
+    return isLong || cells * seedCountOf(draft.varied) > automaticRunsMax ? 'long' : null
   })
   const isLoaded = computed(() => !pending.value && !comparison.isBusy && !editor.isBusy)
   const drawn = computed((before?: CampaignState | null) => {

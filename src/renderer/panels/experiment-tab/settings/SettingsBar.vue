@@ -4,7 +4,8 @@
  * The main settings always have a menu. Any other has one while it is compared, and is otherwise under "All settings".
  */
 import { computed } from 'vue'
-import type { SettingValue } from '../../../../core/experiment/setting-value.ts'
+import { faultPath } from '../../../../core/comparison/ready-faults.ts'
+import { systemSettingOf, type SettingValue } from '../../../../core/experiment/setting-value.ts'
 import { strategiesOf } from '../../../../core/protocol/_parts/strategy.ts'
 import { t } from '../../../kit/text/text.ts'
 import { useDraft } from '../../../stores/experiment/draft.ts'
@@ -47,7 +48,11 @@ const permanentPaths = computed(() => [
 ])
 /** The other settings that are being compared. */
 const temporaryPaths = computed(() =>
-  draft.varied.grid.map(({ path }) => path).filter((path) => !permanentPaths.value.includes(path)),
+  draft.varied.grid
+    .map(({ path }) => path)
+    .filter(
+      (path) => !permanentPaths.value.includes(path) && path !== faultPath && systemSettingOf(path) === null,
+    ),
 )
 const settingsWithoutMenu = computed(() =>
   comparableSettings.value.filter(

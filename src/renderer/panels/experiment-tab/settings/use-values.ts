@@ -8,7 +8,7 @@ import type { OfferedSetting } from '../../../../core/comparison/varied-settings
 import { adaptedExperiment, type ClusterChange } from '../../../../core/experiment/adapted-experiment.ts'
 import type { Experiment } from '../../../../core/experiment/experiment.ts'
 import { isOpenEnded } from '../../../../core/experiment/sandbox.ts'
-import type { SettingValue } from '../../../../core/experiment/setting-value.ts'
+import { systemSettingOf, type SettingValue } from '../../../../core/experiment/setting-value.ts'
 import { hasMeaning } from '../../../../core/model/meaning.ts'
 import { withLatency } from '../../../../core/moves/links.ts'
 import type { ConfigValue } from '../../../../core/protocol/contract.ts'
@@ -134,7 +134,9 @@ export function useValues(): Values {
       ? varied.grid.map((axis) => (axis.path === path ? { path, values } : axis))
       : [...varied.grid, { path, values }]
     const hasSystems = changed.some((axis) => axis.path === 'protocol' && axis.values.length > 1)
-    const axes = hasSystems ? changed.filter((axis) => !isProtocolSetting(axis.path)) : changed
+    const axes = changed.filter((axis) =>
+      hasSystems ? !isProtocolSetting(axis.path) : systemSettingOf(axis.path) === null,
+    )
     const count = rowCountOf({ grid: axes })
     if (count > Math.max(drawnRowsMax, rowCountOf(varied)))
       return t('comparison.tooManyRows', { count, max: drawnRowsMax })

@@ -1,0 +1,43 @@
+/** Words the outcome of a cell. */
+import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
+import { courses, isLasting, type CellOutcome } from './outcome.ts'
+
+const secondsOf = (ms: number): string => (ms / 1000).toFixed(1)
+
+/** `0.6 s lost`, `Down until repair`. */
+export function outcomeText({ outcome, lostMs, shortMs, hasFault, unfit }: CellOutcome): CatalogueText {
+  if (unfit !== null) return textFor('comparison.table.outcome.unfit')
+  if (outcome === 'none')
+    return textFor(hasFault ? 'comparison.table.outcome.none' : 'comparison.table.outcome.calm')
+  if (outcome === 'recovers')
+    return textFor('comparison.table.outcome.recovers', { seconds: secondsOf(lostMs.mean) })
+  return shortMs === null
+    ? textFor(`comparison.table.outcome.${outcome}`)
+    : textFor(`comparison.table.outcome.${outcome}.short`, { seconds: Number(secondsOf(shortMs)) })
+}
+
+/** The figure that belongs to the outcome, if any. */
+export function outcomeFigure({
+  outcome,
+  lostMs,
+  failedShare,
+  shortMs,
+  unfit,
+}: CellOutcome): CatalogueText | null {
+  if (unfit !== null) return textFor('comparison.table.figure.unfit', { percent: Math.round(100 * unfit) })
+  if (outcome === 'partly-down')
+    return textFor('comparison.table.figure.share', { percent: Math.round(100 * failedShare) })
+  if (shortMs !== null)
+    return textFor('comparison.table.outcome.recovers', { seconds: secondsOf(lostMs.mean) })
+  const [from, to] = [secondsOf(lostMs.min), secondsOf(lostMs.max)]
+  return outcome === 'recovers' && from !== to ? textFor('comparison.table.figure.range', { from, to }) : null
+}
+
+/** Counts the runs that took another course than the cell's. */
+export function otherCourses(cell: CellOutcome): CatalogueText[] {
+  const runs = courses.reduce((count, course) => count + cell.counts[course], 0)
+  const own = isLasting(cell) ? 'lasting' : cell.outcome
+  return courses
+    .filter((course) => cell.unfit === null && course !== own && cell.counts[course] > 0)
+    .map((course) => textFor('comparison.table.others', { course, count: cell.counts[course], runs }))
+}

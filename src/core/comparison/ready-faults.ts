@@ -1,0 +1,119 @@
+/**
+ * The faults that a table tries alone, one in each column. They are the values of the setting `fault`: the id of a ready
+ * fault, `own` for the experiment's own moves, or a fault as JSON.
+ */
+import { least, range } from 'd3-array'
+import { inCurrentFormat } from '../experiment/experiment-format.ts'
+import type { Experiment } from '../experiment/experiment.ts'
+import type { Fault, FaultAction } from '../model/fault.ts'
+import { homeOf, type NodeId } from '../model/identity.ts'
+import { initialNodesOf } from '../model/intervention.ts'
+import { siteNameOf } from '../model/settings/sites.ts'
+import { hasLastingLeader } from '../protocol/_parts/move-roles.ts'
+import { completeConfig } from '../protocol/contract.ts'
+import { findProtocolInfo, protocolInfoOf } from '../protocol/protocol-info-of.ts'
+
+export const faultPath = 'fault'
+export const ownMoves = 'own'
+/** The problem of a cell whose fault does not apply to its system. */
+export const noLeaderKey = 'comparison.table.noLeader'
+/** More columns could not be read. */
+export const faultColumnsMax = 10
+
+const commonFaults = ['leader-crash', 'leader-cut-off', 'other-crash', 'majority-down', 'split']
+/** Twice the recovery bound of Multi-Paxos's sandbox. It is fixed, so that no row changes the faults of another. */
+const lengthMsMin = 8_000
+const afterRepairMsMin = 3_000
+
+export function readyFaultIds({ sites = [] }: Experiment): string[] {
+  return [...commonFaults, ...sites.map(({ name }) => `site:${name}`)]
+}
+
+export function isEditedFault(value: string): boolean {
+  return value.startsWith('{')
+}
+
+/** A system that is still down after a fault of this length waits for the repair. */
+export function conclusiveLengthMs(experiment: Experiment): number {
+  const info = findProtocolInfo(experiment)
+  const boundMs = info && info.faultModel.recoveryMs(completeConfig(info.configFields, experiment.config))
+  return boundMs === null ? lengthMsMin : 2 * boundMs
+}
+
+/** Null if the system has no node in the fault's role. */
+export function readyFault(id: string, experiment: Experiment): Fault | null {
+  const action = actionOf(id, experiment)
+  const lengthMs = Math.max(lengthMsMin, 1000 * Math.ceil(conclusiveLengthMs(experiment) / 1000))
+  return action && { ...action, atMs: lengthMs / 4, untilMs: lengthMs / 4 + lengthMs }
+}
+
+/** Whether the fault describes the whole run, as slow or lossy links do. */
+export function isCondition(fault: Fault, { durationSeconds }: Experiment): boolean {
+  return 'links' in fault && fault.atMs === 0 && (fault.untilMs ?? Infinity) >= 1000 * durationSeconds
+}
+
+export function hasOwnMoves(experiment: Experiment): boolean {
+  const { faults, deeds = [], storm } = experiment
+  return storm !== null || deeds.length > 0 || faults.some((fault) => !isCondition(fault, experiment))
+}
+
+/** The experiment with nothing but its conditions. */
+export function withoutOwnMoves(experiment: Experiment): Experiment {
+  const { deeds: _deeds, budget: _budget, looseTargets: _loose, ...rest } = inCurrentFormat(experiment)
+  const conditions = experiment.faults.filter((fault) => isCondition(fault, experiment))
+  return {
+    ...rest,
+    nodes: initialNodesOf(experiment).length,
+    storm: null,
+    faults: conditions.map((fault) => ({ ...fault, untilMs: null })),
+  }
+}
+
+/** Adds the fault, and ends the run when the system has had time to return from it. */
+export function withOnlyFault(calm: Experiment, fault: Fault): Experiment {
+  const { atMs, untilMs } = fault
+  const endMs =
+    untilMs === null ? atMs + lengthMsMin : untilMs + Math.max(afterRepairMsMin, (untilMs - atMs) / 4)
+  return { ...calm, faults: [...calm.faults, fault], durationSeconds: endMs / 1000 }
+}
+
+function actionOf(id: string, experiment: Experiment): FaultAction | null {
+  if (id.startsWith('leader') && !hasLastingLeader(protocolInfoOf(experiment))) return null
+  switch (id) {
+    case 'leader-crash':
+      return { kind: 'crash', target: 'leader' }
+    case 'leader-cut-off':
+      return { kind: 'partition', shape: 'isolate', target: 'leader', clients: 'everywhere' }
+    case 'other-crash':
+      return { kind: 'crash', target: 'follower' }
+    case 'majority-down':
+      return { kind: 'crash', target: 'majority' }
+    case 'split':
+      return {
+        kind: 'partition',
+        shape: 'groups',
+        groups: [minorityOf(experiment), ['all']],
+        clients: 'home',
+      }
+    default:
+      return siteNameOf(id) === null ? null : { kind: 'crash', target: id }
+  }
+}
+
+/**
+ * As many nodes as may fail, but at least one. They are home to a quarter of the clients, or as nearly as can be, so that
+ * clusters of different sizes cut off equally many.
+ */
+function minorityOf(experiment: Experiment): NodeId[] {
+  const nodes = initialNodesOf(experiment)
+  const homes = range(experiment.workload.clients).map((i) => homeOf(`c${i + 1}`, nodes))
+  const wanted = Math.max(1, Math.round(homes.length / 4))
+  const tolerated = protocolInfoOf(experiment).faultModel.toleratedFailures(nodes.length)
+  const sides = range(Math.max(1, Math.min(tolerated, Math.floor((nodes.length - 1) / 2))), 0, -1).flatMap(
+    (size) => range(nodes.length - size, -1, -1).map((first) => nodes.slice(first, first + size)),
+  )
+  return least(sides, (side) => {
+    const count = homes.filter((home) => side.includes(home)).length
+    return count === 0 ? Infinity : Math.abs(count - wanted)
+  })!
+}

@@ -1,0 +1,56 @@
+/** A system's sandbox is made for a few clients on links of 20 ms. These settings fit it to the clients and links of a comparison. */
+import type { Experiment } from '../experiment/experiment.ts'
+import { isBaseLatency } from '../moves/links.ts'
+import { completeConfig, type ProtocolInfo } from '../protocol/contract.ts'
+import { findProtocolInfo } from '../protocol/protocol-info-of.ts'
+import type { RowSetting } from './setting-label.ts'
+
+const sandboxLatencyMs = 20
+/** With fewer, transfers mostly wait for each other's locks. */
+const accountsPerClient = 3
+const accountsMax = 18
+/** With fewer, some nodes would own no key. */
+const keysPerNode = 6
+
+/** `row` is the cluster that `original` gives a system, before the row's `settings`. What the user has set or varied stays. */
+export function suitedSettings(
+  row: Experiment,
+  original: Experiment,
+  settings: readonly { readonly path: string; readonly value: unknown }[],
+): RowSetting[] {
+  const info = findProtocolInfo(row)
+  if (info === null) return []
+  const valueOf = (path: string): unknown => settings.find((setting) => setting.path === path)?.value
+  const isOtherSystem = row.protocol !== original.protocol
+  const latencyMs = Number(valueOf('latency') ?? row.faults.find(isBaseLatency)?.meanMs ?? 0)
+  const clients = valueOf('workload.clients') ?? (isOtherSystem ? row.workload.clients : 0)
+  return [
+    ...(isOtherSystem ? [...timeoutsFor(latencyMs, row, info), ...keysFor(row, info)] : []),
+    ...accountsFor(Number(clients), row, info),
+  ].filter(({ path }) => valueOf(path) === undefined)
+}
+
+/** One factor for all durations keeps their ratios, on which a protocol's own rules depend. */
+function timeoutsFor(latencyMs: number, row: Experiment, { configFields }: ProtocolInfo): RowSetting[] {
+  const factor = Math.floor(latencyMs / sandboxLatencyMs)
+  if (!(factor > 1)) return []
+  const config = completeConfig(configFields, row.config)
+  return configFields.flatMap((field) =>
+    field.kind === 'number' && field.name.endsWith('Ms') && field.name !== 'workMs'
+      ? { path: `config.${field.name}`, value: Math.min(field.max, factor * Number(config[field.name])) }
+      : [],
+  )
+}
+
+function keysFor({ workload, nodes }: Experiment, { sandbox }: ProtocolInfo): RowSetting[] {
+  const isSpread = workload.keys > 1 && workload.keys === sandbox?.workload?.keys
+  return isSpread ? [{ path: 'workload.keys', value: keysPerNode * nodes }] : []
+}
+
+function accountsFor(clients: number, { workload }: Experiment, { sandbox }: ProtocolInfo): RowSetting[] {
+  const { accounts, clients: own = 0 } = sandbox?.workload ?? {}
+  const isCrowded = accounts !== undefined && workload.accounts === accounts && clients > own
+  return isCrowded
+    ? [{ path: 'workload.accounts', value: Math.min(accountsMax, accountsPerClient * clients) }]
+    : []
+}

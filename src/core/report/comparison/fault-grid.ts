@@ -1,0 +1,135 @@
+/** The words and drawings of a table of rows and faults, for the app and for reports. */
+import { blocks, drawnRowsMax, type Comparison, type ComparisonRow } from '../../comparison/comparison.ts'
+import { joinSentences } from '../../comparison/conclusion.ts'
+import { isLasting } from '../../comparison/outcome.ts'
+import { otherCourses, outcomeFigure, outcomeText } from '../../comparison/outcome-text.ts'
+import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import { formatText } from '../../text/format.ts'
+import type { Language } from '../../text/language.ts'
+import type { Tone } from '../result/icons.ts'
+import { element, type Markup } from '../result/markup.ts'
+import { rowCurves } from './row-curves.ts'
+
+export interface GridRow {
+  /** The index of its cell in each column. */
+  readonly cells: readonly number[]
+  /** Its first cell that can be run, which has its set-up. */
+  readonly first: number
+  /** What is said once, in place of its cells. */
+  readonly instead: string | null
+}
+
+export interface GridCell {
+  /** Damage, or else the outcome. It is empty if the cell has none. */
+  readonly lead: string
+  readonly tone: Tone
+  readonly figure: string
+  readonly reason: string
+}
+
+export function gridRows({ rows, columns = [] }: Comparison, language: Language): GridRow[] {
+  return (columns[0]?.cells ?? []).slice(0, drawnRowsMax).map((_, row) => {
+    const cells = columns.map((column) => column.cells[row]!)
+    const valid = cells.filter((cell) => rows[cell]!.problem === null)
+    const first = valid[0] ?? cells[0]!
+    const { lead, figure, reason } = gridCell(rows[first]!, language)
+    const isUnfit = valid.length > 0 && valid.every((cell) => (rows[cell]!.outcome?.unfit ?? null) !== null)
+    const unfit = formatText(textFor('result.remarked', { text: lead, remark: figure }), language)
+    return { cells, first, instead: valid.length === 0 ? reason : isUnfit ? unfit : null }
+  })
+}
+
+/** Its job, and then its nodes and its deadline. */
+export function setupLines({ setup, outcome }: ComparisonRow, language: Language): string[] {
+  if (setup === undefined) return []
+  return [
+    textFor('comparison.table.job', { job: setup.job }),
+    textFor('comparison.table.setup', { nodes: setup.nodes, deadline: outcome?.deadlineMs ?? 0 }),
+  ].map((text) => formatText(text, language))
+}
+
+export function gridCell(row: ComparisonRow, language: Language): GridCell {
+  const { outcome: cell, problem, runs, damaged, damage, undecided, blocked, setup } = row
+  const say = (text: CatalogueText): string => formatText(text, language, { initial: 'upper' })
+  const sentences = (...texts: (CatalogueText | null | undefined | false)[]): string =>
+    joinSentences(
+      texts.map((text) => (text ? say(text) : '')),
+      language,
+    )
+  const none = { lead: '', tone: 'unknown', figure: '' } as const
+  if (problem !== null) return { ...none, reason: say(problem) }
+  if (runs === 0) return { ...none, reason: '' }
+  // Without its fault, a cell would look unharmed.
+  const missed =
+    row.ineffective.length > 0 && cell?.outcome === 'none' && textFor('comparison.row.missesFault')
+  const untried = setup?.exclusion ?? missed
+  if (damage === null && untried) return { ...none, reason: say(untried) }
+  const outcome = cell === null ? textFor('comparison.cell.unmeasured') : outcomeText(cell)
+  const figure = cell && outcomeFigure(cell)
+  const reason = sentences(
+    cell?.unfit === null && cell.reason,
+    ...(cell === null ? [] : otherCourses(cell)),
+    blocks(row) && textFor('comparison.table.inDoubt', { count: blocked!.runs }),
+    undecided > 0 && textFor('comparison.table.undecided', { count: undecided }),
+    ...(setup?.notes ?? []),
+  )
+  if (damage !== null) {
+    const what = textFor(`comparison.dot.${damage.kind}`)
+    return {
+      lead: say(textFor('comparison.table.damaged', { what, count: damaged, runs })),
+      tone: 'bad',
+      figure: say(outcome),
+      reason,
+    }
+  }
+  return {
+    lead: say(outcome),
+    tone: toneOf(row),
+    figure: figure === null ? '' : formatText(figure, language),
+    reason,
+  }
+}
+
+function toneOf({ outcome: cell }: ComparisonRow): Tone {
+  if (cell === null) return 'unknown'
+  return isLasting(cell) || cell.unfit !== null ? 'bad' : cell.outcome === 'none' ? 'good' : 'warning'
+}
+
+/** The first cell states the length of its fault, and so does any whose run is longer or shorter. */
+export function gridCellMarkup(
+  { rows }: Comparison,
+  cell: number,
+  size: { readonly width: number; readonly height: number },
+  language: Language,
+): Markup {
+  const row = rows[cell]!
+  const first = rows.find(({ curves }) => curves !== null)
+  const hasScale = row === first || row.curves?.endUs !== first?.curves?.endUs
+  const { lead, tone, figure, reason } = gridCell(row, language)
+  const curves = lead === '' ? null : row.curves
+  const damage = row.damage && formatText(textFor(`comparison.dot.${row.damage.kind}`), language)
+  return element(
+    'div',
+    { class: 'fault-cell' },
+    lead !== '' &&
+      element(
+        'p',
+        {},
+        element('b', { class: `toned tone-${tone}` }, lead),
+        ' ',
+        element('span', { class: 'cell-remark' }, figure),
+      ),
+    curves &&
+      rowCurves(curves, {
+        ...size,
+        gutter: 0,
+        untilUs: curves.endUs,
+        language,
+        damage,
+        description: lead,
+        hasScale,
+        isBare: true,
+      }),
+    element('p', { class: 'cell-remark' }, reason),
+  )
+}

@@ -1,0 +1,87 @@
+<script setup lang="ts">
+/** Edits the fault of one column. A ready fault then becomes the user's own, which all rows get alike. */
+import { computed } from 'vue'
+import { isEditedFault, readyFault } from '../../../../core/comparison/ready-faults.ts'
+import type { Fault } from '../../../../core/model/fault.ts'
+import Icon from '../../../kit/Icon.vue'
+import NumberField from '../../../kit/NumberField.vue'
+import { t } from '../../../kit/text/text.ts'
+import { useDraft } from '../../../stores/experiment/draft.ts'
+import FaultForm from '../../faults/FaultForm.vue'
+import { useFaultColumns } from './use-fault-columns.ts'
+
+const { column } = defineProps<{ column: number }>()
+const emit = defineEmits<{ close: [] }>()
+const draft = useDraft()
+const { faults, setFaults } = useFaultColumns()
+
+const secondsMax = 120
+/** Null for the user's own moves, which the chart edits, and for a fault whose role the draft's system lacks. */
+const fault = computed(() => {
+  const value = faults.value[column]!
+  return isEditedFault(value) ? (JSON.parse(value) as Fault) : readyFault(value, draft.experiment)
+})
+
+function change(next: Fault): void {
+  setFaults(faults.value.with(column, JSON.stringify(next)))
+}
+
+function remove(): void {
+  emit('close')
+  setFaults(faults.value.toSpliced(column, 1))
+}
+</script>
+
+<template>
+  <div
+    class="column-form"
+    role="group"
+    :aria-label="t('schedule.fault')"
+    @keydown.esc.prevent="emit('close')"
+  >
+    <div class="body">
+      <FaultForm
+        v-if="fault"
+        :action="fault"
+        @change="change({ ...$event, atMs: fault.atMs, untilMs: fault.untilMs })"
+      >
+        <NumberField
+          :label="t('comparison.table.length')"
+          :value="fault.untilMs === null ? null : (fault.untilMs - fault.atMs) / 1000"
+          :min="0.001"
+          :max="secondsMax"
+          unit="s"
+          @change="change({ ...fault, untilMs: fault.atMs + Math.round(1000 * $event!) })"
+        />
+      </FaultForm>
+      <slot v-else />
+    </div>
+    <button class="button quiet" type="button" @click="remove">{{ t('site.remove') }}</button>
+    <button
+      class="button quiet narrow"
+      type="button"
+      :aria-label="t('schedule.close')"
+      @click="emit('close')"
+    >
+      <Icon name="close" />
+    </button>
+  </div>
+</template>
+
+<style scoped>
+.column-form {
+  display: flex;
+  align-items: flex-start;
+  gap: 2px;
+  margin-bottom: 5px;
+  padding: 5px 6px 5px 12px;
+  border: 1px solid var(--line-strong);
+  border-radius: 8px;
+  background: var(--panel);
+}
+
+.body {
+  flex: 1;
+  min-width: 0;
+}
+</style>

@@ -1,0 +1,172 @@
+<script setup lang="ts">
+/** A row per value and a column per fault. The slot `own` edits the user's own moves. */
+import { computed, ref, useTemplateRef } from 'vue'
+import type { Comparison } from '../../../../core/comparison/comparison.ts'
+import { ownMoves } from '../../../../core/comparison/ready-faults.ts'
+import { gridCellMarkup, gridRows, setupLines } from '../../../../core/report/comparison/fault-grid.ts'
+import type { RowName } from '../../../../core/report/comparison/row-views.ts'
+import { MarkupView } from '../../../kit/drawing/markup-view.ts'
+import { useElementSize } from '../../../kit/element-size.ts'
+import { currentLanguage, t } from '../../../kit/text/text.ts'
+import { useEditor } from '../../../stores/run/editor.ts'
+import AddFault from './AddFault.vue'
+import FaultColumnForm from './FaultColumnForm.vue'
+import RowTimeout from './RowTimeout.vue'
+import { useFaultColumns } from './use-fault-columns.ts'
+
+const { comparison, names, height, isStale } = defineProps<{
+  /** Null before the first cells have come. */
+  comparison: Comparison | null
+  /** For each cell, the name of its row. */
+  names: readonly RowName[]
+  /** The height to fill, as far as the rows can grow or shrink. */
+  height: number
+  /** The cells are those from before an edit. */
+  isStale: boolean
+}>()
+const emit = defineEmits<{ open: [cell: number, seed?: number] }>()
+const editor = useEditor()
+const { faults, titleOf } = useFaultColumns()
+const { width } = useElementSize(useTemplateRef<HTMLElement>('root'), { width: 1326, height: 0 })
+const edited = ref<number | null>(null)
+
+const [nameWidth, cellWidthMin, gap, padding] = [200, 190, 16, 12]
+/** The headings, and the words and the frame of a row. */
+const [headHeight, rowTextHeight] = [40, 76]
+
+const rows = computed(() => (comparison === null ? [] : gridRows(comparison, currentLanguage.value)))
+const size = computed(() => ({
+  width: Math.max(
+    cellWidthMin,
+    Math.floor((width.value - 2 * (padding + 1) - nameWidth) / faults.value.length - gap),
+  ),
+  height: Math.floor(
+    Math.max(44, Math.min(110, (height - headHeight) / Math.max(1, rows.value.length) - rowTextHeight)),
+  ),
+}))
+const style = computed(() => ({
+  '--compared-columns': `${nameWidth}px repeat(${faults.value.length}, ${size.value.width}px)`,
+  '--compared-gap': `${gap}px`,
+  '--compared-padding': `${padding}px`,
+}))
+
+/** The row's cell for each of the draft's faults; undefined for one that has not been simulated yet. */
+function cellsOf(cells: readonly number[]): (number | undefined)[] {
+  return faults.value.map(
+    (fault) => cells[comparison!.columns!.findIndex((column) => column.fault === fault)],
+  )
+}
+</script>
+
+<template>
+  <div ref="root" class="fault-grid" :class="{ stale: isStale }" :style="style" data-testid="fault-table">
+    <div class="compared-head">
+      <div><AddFault /></div>
+      <button
+        v-for="(fault, column) in faults"
+        :key="column"
+        class="heading"
+        type="button"
+        data-testid="fault-column"
+        :title="t('comparison.table.editFault')"
+        :disabled="editor.lock !== null"
+        :aria-expanded="edited === column"
+        @click="edited = edited === column ? null : column"
+      >
+        {{ titleOf(fault) }}
+      </button>
+    </div>
+    <FaultColumnForm v-if="edited !== null && edited < faults.length" :column="edited" @close="edited = null">
+      <slot v-if="faults[edited] === ownMoves" name="own" />
+    </FaultColumnForm>
+    <div
+      v-for="({ cells, first, instead }, row) in rows"
+      :key="row"
+      class="compared-row"
+      data-testid="compared-row"
+    >
+      <div>
+        <h3 class="row-name">{{ names[first]!.name }}</h3>
+        <p
+          v-for="line in [names[first]!.gloss, ...setupLines(comparison!.rows[first]!, currentLanguage)]"
+          :key="line"
+          class="row-gloss"
+        >
+          {{ line }}
+        </p>
+        <RowTimeout :row="comparison!.rows[first]!" />
+      </div>
+      <p v-if="instead !== null" class="row-problem">{{ instead }}</p>
+      <template v-else>
+        <div
+          v-for="(cell, column) in cellsOf(cells)"
+          :key="column"
+          class="cell"
+          data-testid="fault-cell"
+          :inert="isStale"
+        >
+          <template v-if="cell !== undefined">
+            <MarkupView :markup="gridCellMarkup(comparison!, cell, size, currentLanguage)" />
+            <button
+              v-if="comparison!.rows[cell]!.runs > 0"
+              type="button"
+              :title="t('comparison.table.hint')"
+              :aria-label="
+                t('comparison.table.openCell', { row: names[cell]!.name, fault: titleOf(faults[column]!) })
+              "
+              @click="emit('open', cell, comparison!.rows[cell]!.outcome?.seed)"
+            />
+          </template>
+        </div>
+      </template>
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.fault-grid {
+  --cell-size: 15px;
+}
+
+.compared-head {
+  padding-bottom: 4px;
+}
+
+.heading {
+  min-height: 24px;
+  padding: 0;
+  border: 0;
+  background: none;
+  color: var(--text);
+  font-weight: 600;
+  text-align: left;
+}
+
+.heading:enabled:hover,
+.heading[aria-expanded='true'] {
+  color: var(--accent);
+  text-decoration: underline;
+}
+
+.cell {
+  position: relative;
+}
+
+.cell > button {
+  position: absolute;
+  inset: 2px -6px;
+  border: 1px solid transparent;
+  border-radius: 6px;
+  background: none;
+}
+
+.cell > button:hover {
+  border-color: var(--accent);
+}
+
+/* Cells that arrive within the delay cause no flash. */
+.stale .cell {
+  opacity: 0.4;
+  transition: opacity 80ms 80ms;
+}
+</style>

@@ -1,0 +1,36 @@
+import { readyFaultIds } from '../../../src/core/comparison/ready-faults.ts'
+import { planOf, sandbox, tableOf } from './fault-tables.ts'
+
+/** For the five ready faults, in their order, beside Raft's sandbox. `-`: the system has no lasting leader. */
+export const expectedOutcomes: Readonly<Record<string, string>> = {
+  raft: 'recovers recovers none down partly-down',
+  'multi-paxos': 'recovers recovers none down partly-down',
+  pbft: 'recovers recovers none down partly-down',
+  // The primary waits for its backup, until a new view has another.
+  'primary-backup': 'recovers recovers recovers down partly-down',
+  // Without a participant, the transfers between the others still fail, on the locks of the reads that wait for it.
+  'two-phase-commit': 'down down down down down',
+  'three-phase-commit': 'down down partly-down down partly-down',
+  // A client finds another proposer within its deadline.
+  paxos: '- - none down partly-down',
+  // Every transaction needs the coordinators' group and two shards, and five of nine nodes take one of these.
+  'sharded-commit': 'recovers recovers none down partly-down',
+  // With a sloppy quorum, any two nodes serve.
+  dynamo: '- - none none partly-down',
+  // The controller is needed only to move keys.
+  sharding: 'none none partly-down partly-down partly-down',
+  // A write may skip one fragment.
+  'erasure-coded': '- - none down partly-down',
+  // Each client asks only its own node.
+  'multi-primary': '- - partly-down partly-down none',
+  // Any subscriber answers a read, however stale.
+  'publish-subscribe': 'partly-down none none partly-down partly-down',
+}
+
+export function outcomesOf(system: string, clients: number, seeds: number): string {
+  const experiment = { ...sandbox, workload: { ...sandbox.workload, clients } }
+  const { rows } = tableOf(planOf([system], readyFaultIds(sandbox), seeds, experiment))
+  return rows
+    .map(({ outcome }) => (outcome === null ? '-' : outcome.unfit === null ? outcome.outcome : 'unfit'))
+    .join(' ')
+}

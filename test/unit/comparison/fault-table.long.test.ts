@@ -1,0 +1,108 @@
+import { describe, expect, test } from 'vitest'
+import type { CampaignPlan } from '../../../src/contract/campaign.ts'
+import type { Comparison } from '../../../src/core/comparison/comparison.ts'
+import { conclusionOf } from '../../../src/core/comparison/conclusion.ts'
+import type { Experiment } from '../../../src/core/experiment/experiment.ts'
+import { homeOf, nodeIdsOf } from '../../../src/core/model/identity.ts'
+import { withLatency } from '../../../src/core/moves/links.ts'
+import { gridCell, gridRows } from '../../../src/core/report/comparison/fault-grid.ts'
+import { idleRatePerSecond } from '../../../src/core/workload/client-timing.ts'
+import { cellsOf } from '../../../src/host/campaigns/cells.ts'
+import { expectedOutcomes, outcomesOf } from './expected-outcomes.ts'
+import { planOf, sandbox, tableOf } from './fault-tables.ts'
+
+const leadsOf = ({ rows }: Comparison): string[] => rows.map((row) => gridCell(row, 'en').lead)
+const crashFor = (ms: number): string =>
+  JSON.stringify({ kind: 'crash', target: 'leader', atMs: 2000, untilMs: 2000 + ms })
+
+test.each(['raft', 'multi-paxos', 'two-phase-commit'])(
+  'The ready faults do to %s what theory says',
+  (system) => {
+    expect(outcomesOf(system, 3, system === 'two-phase-commit' ? 5 : 1)).toEqual(expectedOutcomes[system])
+  },
+)
+
+test('Adding a row or a column changes no other cell', () => {
+  const systems = ['two-phase-commit', 'raft', 'paxos', 'dynamo']
+  const faults = ['other-crash', crashFor(1000)]
+  // Dynamo rejects compare-and-set, and Paxos has the longest recovery bound.
+  const experiment = { ...sandbox, workload: { ...sandbox.workload, mix: { read: 50, write: 40, cas: 10 } } }
+  const cellsIn = (plan: CampaignPlan) =>
+    tableOf(plan).rows.map(({ outcome, curves, mean, setup }) => ({ outcome, curves, mean, setup }))
+  const alone = systems.flatMap((system) =>
+    faults.flatMap((fault) => cellsIn(planOf([system], [fault], 1, experiment))),
+  )
+  expect(cellsIn(planOf(systems, faults, 1, experiment))).toEqual(alone)
+})
+
+test('The headline groups the rows by their outcome, in the first column in which they differ', () => {
+  const table = tableOf(
+    planOf(['raft', 'multi-paxos', 'two-phase-commit'], ['majority-down', 'leader-crash'], 1),
+  )
+  expect(conclusionOf(table, sandbox, 'en').headline.map(({ text }) => text)).toEqual([
+    'Leader or coordinator crashes. With Raft or Multi-Paxos, service recovers by itself.',
+    'With Two-phase commit, service waits for the repair.',
+  ])
+})
+
+test('A short fault does not show that a system waits for the repair', () => {
+  const leads = leadsOf(tableOf(planOf(['two-phase-commit', 'raft'], [crashFor(300), crashFor(2000)], 1)))
+  expect(leads.slice(0, 3)).toEqual(['Not back within 0.3 s', 'Not back within 2 s', 'Not back within 0.3 s'])
+  expect(leads[3]).toMatch(/^0\.\d s lost$/)
+})
+
+describe('Rows are equal:', () => {
+  const systems = ['raft', 'paxos', 'two-phase-commit', 'pbft']
+
+  test.each([3, 6, 12])('all have %i clients at one rate, and a split cuts off equally many', (clients) => {
+    const experiment = { ...sandbox, workload: { ...sandbox.workload, clients } }
+    const rows = cellsOf(planOf(systems, ['split'], 1, experiment)).map(({ experiment: row }) => {
+      const { workload, faults } = row!
+      const [side] = (faults.at(-1) as { groups: string[][] }).groups
+      const homes = Array.from({ length: workload.clients }, (_, i) => homeOf(`c${i + 1}`, nodeIdsOf(row!)))
+      return [workload.clients, workload.ratePerSecond, homes.filter((home) => side!.includes(home)).length]
+    })
+    expect(rows).toEqual(systems.map(() => [clients, 6, Math.ceil(clients / 4)]))
+  })
+
+  test('a timeout that is set for one system leaves the others alone', () => {
+    const own = { path: 'multi-paxos:config.suspectMs', values: [900] }
+    const plan = planOf(['raft', 'multi-paxos'], ['leader-crash'], 1)
+    expect(cellsOf({ ...plan, grid: [own, ...plan.grid] }).map(({ setup }) => setup!.timeout!.ms)).toEqual([
+      400, 900,
+    ])
+  })
+
+  test('another system gets timeouts that suit slow links, unless the user sets them', () => {
+    const slow = { ...sandbox, faults: withLatency(sandbox.faults, 100) }
+    const plan = planOf(['two-phase-commit'], ['leader-crash'], 1, slow)
+    expect(leadsOf(tableOf(plan))).toEqual(['Down until repair'])
+    const hasty = { path: 'workload.policy.giveUpMs', values: [150] }
+    const timeout = { path: 'workload.policy.timeoutMs', values: [150] }
+    const table = tableOf({ ...plan, grid: [hasty, timeout, ...plan.grid] })
+    expect(gridRows(table, 'en')[0]!.instead).toMatch(/^Fails even without faults/)
+  })
+})
+
+describe('A cell that was not tried has a reason, and no outcome:', () => {
+  test('a system without a leader', () => {
+    const [row] = tableOf(planOf(['dynamo'], ['leader-crash', 'other-crash'], 1)).rows
+    expect(gridCell(row!, 'en')).toMatchObject({ lead: '', reason: 'This system has no lasting leader.' })
+  })
+
+  test('no traffic', () => {
+    const idle: Experiment = {
+      ...sandbox,
+      workload: { ...sandbox.workload, ratePerSecond: idleRatePerSecond },
+    }
+    expect(leadsOf(tableOf(planOf(['raft'], ['leader-crash'], 1, idle)))).toEqual(['Not measurable'])
+  })
+
+  test.each([
+    [['meteor'], /“meteor” is not a ready fault/],
+    [['{"kind":'], /faults\[1\]/],
+    [Array.from({ length: 11 }, (_, i) => crashFor(i + 1)), /at most 10 faults/],
+  ])('the faults %j are refused', (faults, message) => {
+    expect(() => cellsOf(planOf(['raft'], faults, 1))).toThrow(message)
+  })
+})
