@@ -12,7 +12,7 @@ async function runAndSave(name: string, ...flags: string[]) {
   return { path, result: await faultlineJson<Record<string, unknown>>(...args) }
 }
 
-test("compare prints the same figures as run, and says when it overrides a run's deadline", async () => {
+test('compare prints the same figures as run, and names the deadlines if they differ', async () => {
   const [a, b] = [await runAndSave('sloppy-quorum'), await runAndSave('sloppy-quorum', '--deadline', '2000')]
   const { deadlineMs, consistency, outages, recoveryMs, successRate, availability } = a.result
   const deadlineFlags = ['--deadline', String(deadlineMs)]
@@ -25,7 +25,7 @@ test("compare prints the same figures as run, and says when it overrides a run's
   const { out } = await faultline('compare', a.path, b.path)
   expect(out).toMatch(/^stale reads +[1-9]/m)
   expect(out).toMatch(/^availability /m)
-  expect(out).toContain('Both runs are measured with a deadline of 2000 ms')
+  expect(out).toContain('Each run is measured with its own deadline: 100 ms and 2000 ms')
 })
 
 test('a report states the setup, and the setting that switches a check off', async () => {

@@ -445,7 +445,6 @@ export const measuresGuard = record({
           record({ ...span, client: text(1_000), state: choice(['slow', 'unanswered']), isPending: flag() }),
         ),
       ),
-      onTimeFrom: v.exactOptional(v.array(record({ client: text(1_000), atUs: amount }))),
       sent: v.exactOptional(record({ slow: counts, unanswered: counts })),
     }),
     ...consistencySeries,

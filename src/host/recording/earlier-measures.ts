@@ -31,7 +31,7 @@ export function earlierMeasures(stored: unknown, durationSeconds: number): Measu
     outages: curves?.outages ?? downtimes,
     losses: [],
     requests: without(requests, 'inFlight'),
-    series: { ...series, requests: without(series.requests, 'lateUs') },
+    series: { ...series, requests: without(series.requests, 'lateUs onTimeFrom') },
     disruptions: disruptions.map((item) => ({
       ...without(item, 'ending isWeakened lastOnTimeUs'),
       cause: clientCauses.includes(item.cause) ? 'unexplained' : item.cause,

@@ -24,7 +24,7 @@ function chartOf(
   const operation = { f: 'read', key: 'x' }
   const events = requests
     .flatMap(([from, until, isAnswered, client], i) => {
-      const common = { client: client ?? `c${i + 1}`, process: i, op: 1, operation }
+      const common = { client: client ?? `c${i + 1}`, process: i, op: i + 1, operation }
       const outcome = isAnswered ? 'ok' : 'info'
       return [
         { ...common, kind: 'invoked', timeUs: from * 1000 },

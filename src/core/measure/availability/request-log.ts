@@ -12,8 +12,6 @@ import type { Span } from './spans.ts'
 export type RequestSeries = { readonly [state in RequestState]: readonly number[] } & {
   /** Every request that was not on time. Omitted if there are more than `listedMissesMax`. */
   readonly misses?: readonly ListedMiss[]
-  /** With `misses`: the times of each client's first answer on time, and of its first after each miss. */
-  readonly onTimeFrom?: readonly { readonly client: ClientId; readonly atUs: number }[]
   /** In place of `misses`: for each window, those that were sent in it. */
   readonly sent?: { readonly [state in Miss['state']]: readonly number[] }
 }
@@ -52,9 +50,6 @@ export class RequestLog {
   readonly #rejectionCodes = new Set<string>()
   readonly #misses: Miss[] = []
   readonly #onTime = { reads: 0, writes: 0 }
-  readonly #onTimeFrom: { client: ClientId; atUs: number }[] = []
-  /** The clients whose last request was on time. */
-  readonly #served = new Set<ClientId>()
   readonly #onTimeByWindow: number[] = []
 
   constructor(deadlineUs: number, windowUs: number) {
@@ -100,11 +95,6 @@ export class RequestLog {
     if (state !== 'unanswered' && refusal !== null) {
       this.#rejected[state]++
       this.#rejectionCodes.add(codeOf(refusal))
-    }
-    if (state !== 'onTime') this.#served.delete(client)
-    else if (!this.#served.has(client) && this.#misses.length <= listedMissesMax) {
-      this.#served.add(client)
-      this.#onTimeFrom.push({ client, atUs: event.timeUs })
     }
     if (state === 'onTime') {
       const window = Math.floor(fromUs / this.#windowUs)
@@ -207,7 +197,7 @@ export class RequestLog {
       unanswered: waiting('unanswered'),
       ...(misses.length > listedMissesMax
         ? { sent: { slow: sent('slow'), unanswered: sent('unanswered') } }
-        : { misses: misses.map(listed), onTimeFrom: [...this.#onTimeFrom] }),
+        : { misses: misses.map(listed) }),
     }
   }
 }
