@@ -126,8 +126,10 @@ export interface NodeFiles {
   readonly files: Record<string, string>
 }
 
+/** Without `answerGapMsMax`, a measure of campaigns that `longestOutageMs` has replaced. */
 export function expectedIn(released: string): Expected {
-  return JSON.parse(readFileSync(join(released, 'expected.json'), 'utf8')) as Expected
+  const text = readFileSync(join(released, 'expected.json'), 'utf8')
+  return JSON.parse(text, (key, value: unknown) => (key === 'answerGapMsMax' ? undefined : value)) as Expected
 }
 
 /** Unpacks a release's folder for the current suite, with its `data` as the data folder. Returns a resolver of paths in it. */

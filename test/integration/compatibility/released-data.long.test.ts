@@ -18,7 +18,7 @@ import type { ReportDocument } from '../../../src/core/report/document.ts'
 import type { IncidentAccount } from '../../../src/core/report/happened/account.ts'
 import type { Side } from '../../../src/core/report/lab/side-by-side.ts'
 import type { RunPeriod } from '../../../src/core/report/periods/run-periods.ts'
-import type { MoveRow } from '../../../src/core/trace/move-row.ts'
+import { eventPositionOf, type MoveRow } from '../../../src/core/trace/move-row.ts'
 import { readRunFile } from '../../../src/host/recording/run-file.ts'
 import { parsePlayState } from '../../../src/renderer/stores/library/play-address.ts'
 import { cliProgram, faultline, faultlineJson } from '../../bundle.ts'
@@ -487,7 +487,9 @@ async function checkHandmade(
     const detail = await ask<RunDetail>('runs.open', id)
     const shown = {
       parent: detail.parent ?? null,
+      // The releases listed only the moves with an event. `checkMoveRows` has all.
       moves: manualMoves(detail)
+        .filter(({ row }) => eventPositionOf(row) !== null)
         .map(({ row, before }) => [...wordsOf(row, detail.measures), before.seq].filter(Boolean).join(' '))
         .join(),
       moments: await ask('runs.chosenMoments', id),
