@@ -52,7 +52,14 @@ const curves = record({
   consistent: steps,
   faulty: steps,
   wrongUs: v.array(amount),
-  outageUs: amount,
+})
+
+const outcome = record({
+  hasFault: flag(),
+  deadlineMs: amount,
+  lasting: v.nullable(record({ failed: count, served: count, shortMs: measure })),
+  reason: v.nullable(catalogueTextGuard),
+  faultFree: v.exactOptional(amount),
 })
 
 const seedResult = record({
@@ -84,6 +91,7 @@ const seedResult = record({
       finalOutageMs: v.exactOptional(amount),
       doubt: v.exactOptional(catalogueTextGuard),
       curves: v.exactOptional(curves),
+      outcome: v.exactOptional(outcome),
     }),
   ),
   sites: v.exactOptional(list(site, sitesMax)),

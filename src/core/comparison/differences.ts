@@ -97,13 +97,11 @@ export const differenceRules: readonly DifferenceRule[] = [
     example: [0.25, 0.2, 'a rebalancing moves 25.0 % of the keys instead of 20.0 %'],
   },
   {
-    // Rows that both wait for the repair lose what the fault lasts.
     measure: 'lostMs',
     column: 'service',
     gapMin: 50,
     factorMin: 1.1,
-    applies: (worse, better) =>
-      !isLasting(worse.outcome) || worse.outcome!.outcome !== better.outcome?.outcome,
+    applies: isOwnLoss,
     example: [550, 500, 'the time lost is 550 ms instead of 500 ms'],
   },
   {
@@ -126,7 +124,8 @@ export const differenceRules: readonly DifferenceRule[] = [
     measure: 'longestOutageMs',
     column: 'service',
     gapMin: 50,
-    applies: ({ worseIn }) => !worseIn.includes('lostMs') && !worseIn.includes('failoverMs'),
+    applies: (worse, better) =>
+      isOwnLoss(worse, better) && !worse.worseIn.includes('lostMs') && !worse.worseIn.includes('failoverMs'),
     example: [250, 200, 'the longest outage is 250 ms instead of 200 ms'],
   },
   {
@@ -193,6 +192,11 @@ function haveComparableCost(a: Row, b: Row): boolean {
     areClose('successRate', a, b) &&
     named.every((share) => areClose(share, a, b))
   )
+}
+
+/** A row that waits for the repair loses what its fault lasts, and a slower system gets a longer fault. */
+function isOwnLoss({ outcome: worse }: Row, { outcome: better }: Row): boolean {
+  return !isLasting(worse) || !isLasting(better) || (worse!.outcome === 'down' && better!.outcome !== 'down')
 }
 
 function mostlyStops({ runs }: Row): boolean {

@@ -45,7 +45,7 @@ export function headlineOf(w: RowWording): Sentence[] {
       ? [
           ...damage,
           ...blocking,
-          ...ranks,
+          ...(byOutcome.length > 1 && stated[0]?.measure === 'lostMs' ? [] : ranks),
           ...(byOutcome.length > 1 ? byOutcome.slice(-1) : byOutcome),
           ...unranked,
         ]

@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { CampaignPlan } from '../../../src/contract/campaign.ts'
+import { batchResultGuard } from '../../../src/contract/guard/batch-guard.ts'
+import { validateWith } from '../../../src/contract/guard/validate.ts'
 import type { Comparison } from '../../../src/core/comparison/comparison.ts'
 import { conclusionOf } from '../../../src/core/comparison/conclusion.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
@@ -7,7 +9,8 @@ import { homeOf, nodeIdsOf } from '../../../src/core/model/identity.ts'
 import { withLatency } from '../../../src/core/moves/links.ts'
 import { gridCell, gridRows } from '../../../src/core/report/comparison/fault-grid.ts'
 import { idleRatePerSecond } from '../../../src/core/workload/client-timing.ts'
-import { cellsOf } from '../../../src/host/campaigns/cells.ts'
+import { cellsOf, seedExperiment, validatePlan } from '../../../src/host/campaigns/cells.ts'
+import { seedResult } from '../../../src/host/campaigns/seed-result.ts'
 import { expectedOutcomes, outcomesOf } from './expected-outcomes.ts'
 import { planOf, sandbox, tableOf } from './fault-tables.ts'
 
@@ -49,6 +52,13 @@ test('A short fault does not show that a system waits for the repair', () => {
   const leads = leadsOf(tableOf(planOf(['two-phase-commit', 'raft'], [crashFor(300), crashFor(2000)], 1)))
   expect(leads.slice(0, 3)).toEqual(['Not back within 0.3 s', 'Not back within 2 s', 'Not back within 0.3 s'])
   expect(leads[3]).toMatch(/^0\.\d s lost$/)
+})
+
+test('A queue’s worker gets a table’s plan, and its results keep their outcome and curves', () => {
+  const viaQueue = (value: unknown): unknown => JSON.parse(JSON.stringify(value))
+  const plan = validatePlan(viaQueue(planOf(['raft'], ['majority-down', crashFor(300)], 1)))
+  const results = cellsOf(plan).map((cell) => seedResult(seedExperiment(cell, 1, plan), undefined, true))
+  expect(validateWith(batchResultGuard, viaQueue({ results, ms: 1 })).results).toEqual(results)
 })
 
 describe('Rows are equal:', () => {

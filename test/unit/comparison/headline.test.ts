@@ -59,6 +59,13 @@ describe('The headline', () => {
       ['With 5 nodes, service goes on.', 'With 3 nodes, service is not back within 3.0 s in most runs.'],
     ],
     [
+      'ranks no seconds of rows that both wait for the repair',
+      [3, 5].map((size) =>
+        nodes(size, () => ({ ...waiting(0)(), lostMs: 3000 * size, longestOutageMs: 3000 * size })),
+      ),
+      ['In both cases, service waits for the repair.'],
+    ],
+    [
       'ranks the seconds of rows that recover',
       [nodes(3, losing(900, 400)), nodes(5, losing(600))],
       [recovers, 'With 3 nodes, clients lose more time than with 5 nodes.'],

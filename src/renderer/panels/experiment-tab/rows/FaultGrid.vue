@@ -129,7 +129,11 @@ function cellsOf(cells: readonly number[]): (number | undefined)[] {
 }
 
 .compared-head {
+  position: sticky;
+  top: -8px;
+  z-index: 1;
   padding-bottom: 4px;
+  background: var(--ground);
 }
 
 .heading {
