@@ -209,13 +209,12 @@ test('each step that harmed clients has its own sentence, and "Why?" points to t
   expect(why.text).toContain('(healing of the partition isolating n2).')
 })
 
-test('"Why?" is about the period of the outage beside it', async () => {
+test('"Why?" is about the period that lost most, also after a longer outage', async () => {
   const faults = [crash('n1', 500, 1_500), crash('n3', 2_500)]
   const { lead, service } = resultTexts(await run('three-phase-commit', faults, { durationSeconds: 5 }))
-  expect(service.outage!.untilUs).toBeLessThanOrEqual(service.period!.untilUs)
-  expect(service.outage!.fromUs).toBeGreaterThanOrEqual(service.period!.fromUs)
-  const node = service.period!.untilUs > 2_500_000 ? 'participant n3' : 'coordinator'
-  expect(lead).toContain(`Requests needed the ${node}`)
+  expect(service).toMatchObject({ state: 'partial', period: { isOpen: true } })
+  expect(service.outage!.untilUs).toBeLessThan(service.period!.fromUs)
+  expect(lead).toContain('Requests needed the participant n3')
   expect(resultTexts(await run('three-phase-commit', faults.slice(0, 1))).lead).toMatch(
     /^Requests needed the coordinator/,
   )

@@ -1,5 +1,4 @@
 /** Finds the period that "Served?", "Why?" and blame describe. */
-import type { Request } from './request.ts'
 import { countWhile } from '../../base/count-while.ts'
 import { greatest } from 'd3-array'
 import { byName, isOwnClient, type ClientId } from '../../model/identity.ts'
@@ -16,6 +15,7 @@ import {
 import type { ServiceAccount } from './account.ts'
 import { areaIn, curveOf } from './curve.ts'
 import type { Outage } from './outages.ts'
+import { isMiss, type Request } from './request.ts'
 
 /** Of the periods between two moves, that with most loss, from its first loss to its last. */
 export interface WorstPeriod extends Outage {
@@ -91,7 +91,8 @@ export function isMostlyOutage(
   return 3 * timeIn(outages, period) >= period.lostUs
 }
 
-function strandedIn(span: Span, { losses, asking, deadlineUs }: ServiceAccount): WorstPeriod['stranded'] {
+function strandedIn(span: Span, account: ServiceAccount): WorstPeriod['stranded'] {
+  const { losses, asking, requests, deadlineUs } = account
   const within = losses.filter((loss) => overlapUs(loss, span) > 0 && !isOwnClient(loss.client))
   const us = lengthUs(longestOf(within) ?? { fromUs: 0, untilUs: 0 })
   const clients = new Set(within.flatMap((loss) => (2 * lengthUs(loss) >= us ? loss.client : [])))
@@ -106,5 +107,12 @@ function strandedIn(span: Span, { losses, asking, deadlineUs }: ServiceAccount):
   ]
   const standOut =
     otherCount > 0 && ownUs >= strandedFactor * othersUs * Math.max(1, clients.size / otherCount)
-  return us > 2 * deadlineUs && standOut ? { clients: [...clients].sort(byName), us } : undefined
+  // A few others may have lost little only because they did not ask.
+  const isServed = (one: Request): boolean =>
+    !clients.has(one.client) &&
+    overlapUs(one, span) === lengthUs(one) &&
+    one.outcome === 'success' &&
+    !isMiss(one, deadlineUs)
+  const isApart = standOut && (clients.size <= otherCount || requests.some(isServed))
+  return us > 2 * deadlineUs && isApart ? { clients: [...clients].sort(byName), us } : undefined
 }
