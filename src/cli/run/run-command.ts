@@ -10,6 +10,7 @@ import type { Language } from '../../core/text/language.ts'
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import type { NodesStopped } from '../../drivers/driver.ts'
 import { heapGuard } from '../../platform/node/heap-guard.ts'
+import { restoredPath } from '../../platform/node/private-paths.ts'
 import type { CheckedRun } from '../../host/recording/recorded-run.ts'
 import { runExperiment, type RunOptions, type RunProgress } from '../../host/run/run-experiment.ts'
 import { parseAxis } from '../../host/experiments/setting-text.ts'
@@ -53,7 +54,7 @@ export async function runCommand(
   terminal: Terminal,
   signal?: AbortSignal,
 ): Promise<number> {
-  const { source, system } = command
+  const { system } = command
   if (system !== undefined) {
     if (command.endpoints !== undefined || command.user !== undefined)
       throw new UserError(textFor('adapter.notWithEndpoints'))
@@ -82,7 +83,8 @@ export async function runCommand(
   }
   if (command.nemesis !== undefined || command.workload !== undefined)
     throw new UserError(textFor('adapter.optionNeedsSystem'))
-  if (source === undefined) throw new UserError(textFor('adapter.nothingToRun'))
+  if (command.source === undefined) throw new UserError(textFor('adapter.nothingToRun'))
+  const source = restoredPath(command.source)
   const presets = readPresetsFor(source, warnOfSkipped(terminal, command.language))
   const requested = await resolveExperiment(source, presets, {
     ...command,
@@ -94,7 +96,7 @@ export async function runCommand(
   }
   warnOfAmbiguousFile({ ...command, source }, experiment, terminal)
   warnOfIneffectiveSettings(experiment, (command.set ?? []).map(parseAxis), command.language, terminal)
-  return runAndPrint(experiment, { ...command, launch }, terminal, signal)
+  return runAndPrint(experiment, { ...command, source, launch }, terminal, signal)
 }
 
 /** Runs a valid experiment, saves it if asked and prints the result. Returns the exit code. */

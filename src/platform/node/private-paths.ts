@@ -1,4 +1,5 @@
 /** Keeps the account's name, which is part of the home folder and often of the temporary one, out of run files. */
+import { existsSync } from 'node:fs'
 import { homedir, tmpdir } from 'node:os'
 
 let redact: ((text: string) => string) | undefined
@@ -6,6 +7,12 @@ let redact: ((text: string) => string) | undefined
 /** Replaces the home folder by `~` and a temporary folder other than `/tmp` by `$TMPDIR`. */
 export function redactPaths(text: string): string {
   return (redact ??= pathRedactor(homeFolder(), tmpdir()))(text)
+}
+
+/** The file that a redacted path names. A printed command quotes the placeholder, so no shell expands it. */
+export function restoredPath(path: string): string {
+  const restored = path.replace(/(?:~|\$TMPDIR)(?=[\\/])/, (mark) => (mark === '~' ? homeFolder() : tmpdir()))
+  return !existsSync(path) && existsSync(restored) ? restored : path
 }
 
 /** Finds the folders as written and as they appear in JSON, in a URL and between a shell's single quotes. */

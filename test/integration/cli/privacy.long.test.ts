@@ -39,19 +39,20 @@ test("the report of a run or a campaign has its author's code, or a link with it
   }
 })
 
-test('a campaign file does not have the path of the home folder', () => {
+test('a campaign file does not have the path of the home folder, and `run` finds the file that it names', () => {
   const home = scratchFolder()
   const [source, campaign] = [join(home, 'x.json'), join(home, 'x.campaign')]
-  writeFileSync(source, JSON.stringify({ name: 'x', protocol: 'raft', durationSeconds: 0.3 }))
-  execFileSync(
-    process.execPath,
-    [...cliProgram, 'campaign', source, '--seeds', '1', '--workers', '1', '-o', campaign],
-    {
+  const inHome = (...args: string[]): string =>
+    execFileSync(process.execPath, [...cliProgram, ...args], {
       env: { ...process.env, HOME: home, USERPROFILE: home },
-      stdio: 'ignore',
-    },
-  )
+      encoding: 'utf8',
+      stdio: 'pipe',
+    })
+  writeFileSync(source, JSON.stringify({ name: 'kept at home', protocol: 'raft', durationSeconds: 0.3 }))
+  inHome('campaign', source, '--seeds', '1', '--workers', '1', '-o', campaign)
   const content = readFileSync(campaign, 'latin1')
   expect(content).toMatch(/~[/\\]+x\.json/)
   expect(content).not.toContain(home)
+  expect(inHome('run', join('~', 'x.json'))).toContain('kept at home')
+  expect(() => inHome('run', join('~', 'missing.json'))).toThrow(/~[/\\]missing\.json/)
 })
