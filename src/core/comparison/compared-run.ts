@@ -71,8 +71,6 @@ export interface ComparedRun extends RunFacts {
   readonly seed: number
   /** The ids of the violated checks of safety. */
   readonly violated?: readonly string[]
-  /** Whether `amount` counts writes that the metric `lostWrites` does not, such as those that last-writer-wins discards. */
-  readonly countsDiscarded?: boolean
   readonly measures: { readonly [name in ComparedMetric]: number | null }
 }
 

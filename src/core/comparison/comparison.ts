@@ -102,7 +102,6 @@ export interface Comparison extends Differences {
   readonly seeds: number
   /** The worst kind of damage in any run. */
   readonly damage: DamageKind | null
-  readonly countsDiscarded: boolean
   /** The measure of each column's dots. For cost, it is the one that the conclusion names, if any. */
   readonly shown: { readonly [column in Column]: ComparedMeasure }
   /** The number of seeds in which rows got different faults, although no varied setting is about faults. */
@@ -164,8 +163,7 @@ export function compareRows(inputs: readonly RowInput[]): Comparison {
   const ranked = [...rows.keys()]
     .filter((row) => contenders[row]!.runs.length > 0)
     .sort((a, b) => Number(rows[b]!.isOwn === true) - Number(rows[a]!.isOwn === true))
-  const countsDiscarded = runs.some((run) => run.countsDiscarded)
-  const facts = { seeds, damage, countsDiscarded, shown, unequalSchedules, ...leaderCutOf(runs) }
+  const facts = { seeds, damage, shown, unequalSchedules, ...leaderCutOf(runs) }
   return { ...found, ...facts, ranked, rows }
 }
 

@@ -83,9 +83,8 @@ function withSetup(row: RowInput, cell: Cell | undefined, { swarm, generator }: 
 
 function comparedRunOf(run: StoredSeedResult): ComparedRun {
   const { seed, measures, facts = derivedFacts(run) } = run
-  const countsDiscarded = facts.data === 'writes' && facts.amount !== measures.lostWrites
   const violated = run.violations.filter(isSafetyCheck).map(({ check }) => check)
-  return { seed, measures, ...facts, violated, countsDiscarded }
+  return { seed, measures, ...facts, violated }
 }
 
 function withWorkload(experiment: Experiment, settings: readonly Setting[]): Experiment {
