@@ -198,6 +198,7 @@ export class ClusterControl implements Calls {
       alarms: this.#alarms,
       cluster: () => this.#runningCluster(),
       pausedAt: () => this.#pace.pausedAt,
+      isRunning: () => this.#phase === 'running',
       make: (take, turn) => this.#makeScripted(take, turn),
     })
     while (this.#handles.length < (data.continuation?.cluster.nodes.length ?? 0))
@@ -381,7 +382,6 @@ export class ClusterControl implements Calls {
   async #makeScripted(take: () => readonly DueMove[], { isHeld, next, pausedState }: Turn): Promise<void> {
     const ids: string[] = []
     const make = async (): Promise<void> => {
-      if (this.#phase !== 'running') return
       const { progress } = this.#scripts
       const moves = take()
       if (this.#scripts.progress?.endUs !== progress?.endUs) this.#armEnd()

@@ -25,6 +25,8 @@ export interface ScriptControllerSetup extends RunTiming {
   readonly alarms: RunAlarms
   readonly cluster: () => RunningCluster
   readonly pausedAt: () => MomentPause | null
+  /** False once the workload has ended, or the run was stopped. */
+  readonly isRunning: () => boolean
   /** Makes the moves that `take` gives once the earlier ones are recorded. */
   readonly make: (take: () => readonly DueMove[], turn: Turn) => Promise<void>
 }
@@ -105,12 +107,13 @@ export class ScriptController {
     const take = (): DueMove[] => {
       // An alarm may be a little early, and the script may have gone on since it was set.
       const isDue = node === null ? script.wakeUs <= this.#nowUs + earlyUsMax : script.awaitedMoment !== null
-      return isDue
+      return isDue && this.#setup.isRunning()
         ? script.take(node === null ? Math.max(this.#nowUs, script.wakeUs) : this.#nowUs, node)
         : []
     }
     do {
       await this.#setup.make(take, { isHeld: reachedBy !== null, next: script.next, pausedState })
+      if (!this.#setup.isRunning()) return
       node = null
     } while (script.wakeUs <= this.#nowUs)
     this.#publish()
