@@ -8,6 +8,7 @@ import { interventionMoves } from '../moves/move-list.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
 import { textFor, verbatim, type CatalogueText } from '../text/catalogue-text.ts'
 import { changesText } from './intervention-text.ts'
+import { roleText } from './move-by-role.ts'
 import { operatorActionText } from './operator-action-text.ts'
 
 export interface MoveName {
@@ -18,20 +19,23 @@ export interface MoveName {
   readonly tone: 'own' | 'bad' | 'unknown'
 }
 
-/** `move` is one of the experiment's own interventions. */
+/** `move` is one of the experiment's own interventions. A node that is yet to be chosen is named by its role. */
 export function moveName(move: Intervention, experiment: NarratedExperiment, info: ProtocolInfo): MoveName {
   const plain = (text: CatalogueText): MoveName => ({ text, tone: 'unknown' })
+  const named = (node: string): CatalogueText | string =>
+    move.roles?.[node] === undefined ? node : roleText(move.roles[node], info)
   switch (move.kind) {
     case 'ask': {
       const [request, { node, byUser }] = [operationText(move.operation), move]
-      const text = node === undefined ? verbatim(request) : textFor('deed.name.askNode', { request, node })
+      const text =
+        node === undefined ? verbatim(request) : textFor('deed.name.askNode', { request, node: named(node) })
       return { text, tone: byUser ? 'own' : 'unknown' }
     }
     case 'configure':
       return switchName(move, experiment, info)
     case 'fire':
     case 'addNode':
-      return plain(textFor(`deed.name.${move.kind}`, { node: move.node }))
+      return plain(textFor(`deed.name.${move.kind}`, { node: named(move.node) }))
     case 'administer': {
       const { kind, ...operands } = move.command
       return plain(verbatim([`${move.node}:`, kind, ...Object.values<string>(operands)].join(' ')))

@@ -106,7 +106,7 @@ describe('a run ends, and names the moves that it left out', () => {
     paced.simulation.run()
     const { experiment } = paced.end()
     expect(missedText(experiment)).toEqual([
-      'This run left out “read x to n3” and “read x to n1”, because the run ended first.',
+      'This run left out “read x to the leader” and “read x to the same node”, because the run ended first.',
     ])
     const heals = simulate(validExperiment(experiment)).moveRows.filter(({ kind }) => kind === 'heal')
     expect(heals).toEqual([])
