@@ -222,6 +222,19 @@ describe('The title row', () => {
       'Linearizability violated: no order',
     )
   })
+
+  test.each([
+    ['linearizable', 1, 'waiting'],
+    ['linearizable', 0, 'ok'],
+    ['converged', 1, 'ok'],
+  ])('with the check %s and %i stale reads that it has yet to see, is marked %s', (check, wrong, mark) => {
+    installApp()
+    const none = measure([])
+    const reads = { kind: 'stale', right: [], count: 2, wrong, wrongFinal: 0, wrongUs: [] } as const
+    const measures = { ...none, curves: { ...none.curves!, reads } }
+    useSession().handleFrames(frame({ measures, verdicts: [verdict(check, 'ok')] }))
+    expect(mounted(RunTitle).get('[data-testid=verdict]').attributes('data-answer')).toBe(mark)
+  })
 })
 
 describe('The counterexample panel', () => {

@@ -1,5 +1,5 @@
 /** The checkers' verdict in a few words, as the chart gives it under "Consistency". */
-import { isFreshnessCheck } from '../../model/results/check-table.ts'
+import { countedWrongReads } from '../../narrative/counted-wrong-reads.ts'
 import { formatText } from '../../text/format.ts'
 import { checkName, checkTitle, labelledVerdicts, plainViolation } from '../../narrative/verdict-text.ts'
 import { answerText } from '../../narrative/result/result-text.ts'
@@ -34,15 +34,10 @@ export function verdictOf(run: ChartRun, frame: ChartFrame, isRunning: boolean):
     return { icon: 'question', tone: 'unknown', texts: [worded(key)], title, violation: null }
   }
   if (data.state === 'safe') {
-    // The count can be ahead of the checks, so "no violation" alone does not show that stale reads are allowed.
-    const mustBeFresh = run.verdicts?.some(
-      ({ check, applies }) => isFreshnessCheck(check) && applies !== false,
-    )
-    const { kind, wrong = 0, staleCas = 0 } = run.measures?.curves?.reads ?? {}
-    const hasWrongRead = Boolean(data.staleReads) || (isRunning && wrong + staleCas > 0)
-    if (hasWrongRead && mustBeFresh === false && (data.staleReads || kind === 'stale'))
+    const wrongReads = countedWrongReads(run, data.staleReads, isRunning)
+    if (wrongReads === 'allowed')
       return { icon: 'tick', tone: 'good', texts: [worded('staleAllowed')], title, violation: null }
-    if (hasWrongRead && isRunning)
+    if (wrongReads === 'unchecked')
       return { icon: 'question', tone: 'unknown', texts: [worded('undecidedYet')], title, violation: null }
     const isClear = data.staleReads === 0 && data.lostWrites === 0
     const texts = isRunning ? [worded('soFar')] : [...(isClear ? [worded('clear')] : []), worded('held')]

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** The workbench's tabs. Summary carries the mark of the run's checks. */
 import { computed } from 'vue'
+import { countedWrongReads } from '../../../core/narrative/counted-wrong-reads.ts'
 import { labelledVerdicts, verdictLabel, verdictStatement } from '../../../core/narrative/verdict-text.ts'
 import Icon from '../../kit/Icon.vue'
 import { localize, t } from '../../kit/text/text.ts'
@@ -16,7 +17,13 @@ const workbench = useWorkbench()
 const stage = useStageView()
 const data = useDataAnswer()
 
-const checks = computed(() => verdictState(labelledVerdicts(workbench.verdicts ?? []), workbench.phase))
+const checks = computed(() => {
+  const state = verdictState(labelledVerdicts(workbench.verdicts ?? []), workbench.phase)
+  const isBehind =
+    state.tone === 'ok' &&
+    countedWrongReads(workbench, data.answer.staleReads, !state.isFinal) === 'unchecked'
+  return isBehind ? verdictState([], workbench.phase) : state
+})
 /** The answer about data, if it is worse than the checks: they can hold although data is gone. */
 const worseTone = computed(() => {
   const { tone, isFinal } = checks.value
