@@ -44,7 +44,7 @@ export function lostService(run: ObservedRun, measures: Measures, periods: reado
   const timesUs = [
     ...examples.map(({ atUs }) => atUs),
     ...measures.disruptions.map(({ fromUs, untilUs }) => (fromUs + untilUs) / 2),
-  ].filter((atUs) => periods.some((period) => isWithin(period, atUs)))
+  ].filter((atUs) => atUs === run.endUs || periods.some((period) => isWithin(period, atUs)))
   const at = (pattern: string, holds: (atUs: number, ...parts: string[]) => boolean): Sentence => [
     new RegExp(`^${pattern}`, 'i'),
     (...parts) => timesUs.some((atUs) => holds(atUs, ...parts)),

@@ -133,7 +133,7 @@ export function checkStatements({ run, statements, recording }: Trial): {
   const others = checkWait(run, measures, result, mechanism, expect)
   const periods = moveGroups(recording, run.endUs).map(({ fromUs }, i, all) => ({
     fromUs,
-    untilUs: all[i + 1]?.fromUs ?? run.endUs + 1,
+    untilUs: all[i + 1]?.fromUs ?? run.endUs,
   }))
   checkMechanism(run, measures, result, others, periods, expect)
   checkQuotations(run, measures, said, logLinesOf(run, measures), expect)

@@ -33,8 +33,10 @@ const preemptionsMin = 10
 
 /** The loss of a leader, how often the lead changed, and who stepped down. `situations` has the longest first. */
 export function leaderFacts(period: Span, situations: readonly Situation[], run: RecordedRun): Fact[] {
+  // The healing at the end of the workload is not part of the last period.
+  const untilUs = Math.min(period.untilUs, 1_000_000 * run.experiment.durationSeconds)
   const within = <T extends { readonly timeUs: number }>(items: readonly T[]): T[] =>
-    items.filter(({ timeUs }) => period.fromUs <= timeUs && timeUs < period.untilUs)
+    items.filter(({ timeUs }) => period.fromUs <= timeUs && timeUs < untilUs)
   const takeovers = within(takeoversOf(run.info, run.measures).slice(1))
   const preemptions = within(preemptionsOf({ ...run, narratedEvents: run.events }))
   const stepDowns = within(stepDownsOf(run))

@@ -62,6 +62,8 @@ interface Link {
   /** Its last message, if it was lost. */
   lastLoss: Passage | null
   lastDelivery: { readonly atUs: number; readonly tookUs: number } | null
+  /** Unlike `lastDelivery`, it includes the messages whose sender has crashed since. */
+  lastHeardUs?: number
 }
 
 interface Disk {
@@ -139,7 +141,7 @@ export class ObstacleLog {
 
   /** When the last message from `from` reached `to`, if the log has seen one. */
   lastHeardUs(from: NodeId, to: NodeId): number | undefined {
-    return this.#link(from, to).lastDelivery?.atUs
+    return this.#link(from, to).lastHeardUs
   }
 
   /** Whether a message that may be the question or its answer is in flight. */
@@ -219,6 +221,7 @@ export class ObstacleLog {
 
   #onMessageEnd(event: EventOf<'delivered' | 'dropped'>): void {
     const link = this.#link(event.from, event.to)
+    if (event.kind === 'delivered') link.lastHeardUs = event.timeUs
     const sent = link.inFlight.get(event.id)
     if (sent === undefined) return
     link.inFlight.delete(event.id)
