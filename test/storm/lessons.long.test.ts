@@ -17,7 +17,7 @@ const lessons: Record<string, readonly [string, RegExp, RegExp, RegExp?]> = {
   'distant-participant': [
     'safe',
     /^Not for 4\.\d s\. .* refused or aborted/,
-    /Caused by the 250\sms delay.* a round trip takes 50\d\sms.* “no vote in time”/,
+    /Caused by the 250\sms delay.* a round trip takes 50\d\sms/,
   ],
   // A leader commits with the disks of its followers, so its own is not waited for.
   'slow-leader-disk': ['safe', /^Yes/, /^4 of 5 nodes had no fault, and were still a quorum/],

@@ -20,7 +20,7 @@ const mechanisms: Record<string, RegExp> = {
   'duelling-proposers': /^Rival proposers preempted \d+ ballots.* preempted \d+ times/,
   'even-split': /^The network was split, and no side had a majority/,
   'handover-dropped': /Caused by the order to add n5/,
-  'leader-removed': /: n\d (is not a member of the cluster|knows no leader)/,
+  'leader-removed': /[:;] n\d (is not a member of the cluster|knows no leader)/,
   'local-reads-bug': /^Some clients were cut off.* n2 needs 2 pre-votes(?!.*Injected bug)/,
   'lock-outlived': /^A lease ended under its holder, .* without fencing/,
   'long-election-timeout':
@@ -42,7 +42,7 @@ const mechanisms: Record<string, RegExp> = {
   'slow-election': /^The leader n\d crashed, and n\d took over 1\.\d\ss later.* needs 4 (pre-)?votes/,
   'supervisor-gives-up': /^No majority was left while n2 and n3 were down/,
   'three-disks-no-repair': /^Fewer than k = 4 of a key’s 6 fragments were left/,
-  'three-phase-full-disk': /need n3 .*: n3 is down.* each contribute/,
+  'three-phase-full-disk': /^Requests needed the coordinator n1, which was down\. Caused by the crash of n1/,
   'two-mute-replicas': /^Requests needed 3 nodes, but n3 and n4 were unresponsive(?!.*forged)/,
   'upgrade-with-a-dead-node': /^No majority was left while n\d and n\d were down/,
   'weak-quorums': /^With R \+ W ≤ N \(1 \+ 1 ≤ 3\)/,

@@ -3,7 +3,7 @@ import type { Measures } from '../../../src/core/measure/measures.ts'
 import type { Response } from '../../../src/core/model/envelope.ts'
 import type { ResultText } from '../../../src/core/narrative/result/result-text.ts'
 import { checkText, type Sentence } from './answer-checks.ts'
-import { isLeaderNote, isMissed, type Expect, type ObservedRun, type Period } from './observed-run.ts'
+import { isLeaderNote, type Expect, type ObservedRun, type Period } from './observed-run.ts'
 import { isRounded } from './row-checks.ts'
 
 const leader = '(?:leader|primary|coordinator|controller|publisher)'
@@ -236,23 +236,16 @@ export function lostService(run: ObservedRun, measures: Measures, periods: reado
       },
     ],
     [
-      /^A request of (\w+) failed with “(.*)”/,
-      (client, words) =>
-        run.requests.some(
-          (request) => request.client === client && isMissed(request) && request.reason === words,
-        ),
-    ],
-    [
-      /^Rival proposers preempted (\d+) ballots/,
+      /^Rival proposers preempted (\d+) ballots from ([\d.]+) to ([\d.]+)\ss/,
       // Those in the time without a quorum are not counted.
-      (count) => {
+      (count, from, until) => {
         const lost = measures.quorum?.filter(({ state }) => state === 'lost') ?? []
         const notes = run
           .notes('preempted')
           .filter(({ timeUs }) => !lost.some((span) => isWithin(span, timeUs)))
-        return periods.some(
-          (period) => notes.filter(({ timeUs }) => isWithin(period, timeUs)).length === Number(count),
-        )
+        return periods
+          .filter(({ fromUs, untilUs }) => isRounded(from, 's', fromUs) && isRounded(until, 's', untilUs))
+          .some((period) => notes.filter(({ timeUs }) => isWithin(period, timeUs)).length === Number(count))
       },
     ],
   ]

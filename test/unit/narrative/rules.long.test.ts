@@ -149,15 +149,9 @@ const presetWhy = async (id: string, change: object = {}, isBlamed = false) => {
   return resultText(await resultFor({ experiment, says: '' }, isBlamed), 'en').why
 }
 
-test('a request that fencing rejected is quoted', async () => {
-  expect(await presetWhy('lease-lock-fencing', {}, true)).toMatchObject({
-    text: expect.stringMatching(/fenc|token/),
-  })
-})
-
 describe('proposers on slow links', () => {
   test.each(['paxos-duel', 'duelling-leaders'])('without backoff, are in a livelock: %s', async (id) => {
-    expect((await presetWhy(id)).text).toMatch(/Rival proposers preempted \d{2,} ballots\./)
+    expect((await presetWhy(id)).text).toMatch(/Rival proposers preempted \d{2,} ballots from/)
   })
 
   test('without a rival, are only slow', async () => {

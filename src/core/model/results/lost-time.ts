@@ -47,7 +47,7 @@ export interface WaitExample {
   readonly atUs: number
   /** Null if neither a node nor the trace gave a wait. */
   readonly chain: WaitChain | null
-  /** The node's words, if it refused the request in the end. */
+  /** Stored by 0.10.0, and not read. */
   readonly refusal?: string
   /** The request's need that the cluster's state did not meet at that time, and the period of that lack. */
   readonly lack?: ClusterLack

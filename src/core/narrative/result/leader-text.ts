@@ -7,6 +7,7 @@ import { isRoleNote } from '../../model/note.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { preemptionsOf } from '../key-figures/ballots.ts'
 import { takeoversOf } from '../key-moments.ts'
+import { periodText } from '../period-text.ts'
 import {
   fewNames,
   leaderRole,
@@ -48,7 +49,8 @@ export function leaderFacts(period: Span, situations: readonly Situation[], run:
   const facts = [loss, changes, !isDuel && stepDownText(stepDowns, loss)].flatMap((text): Fact[] =>
     text ? [{ text, rule: 'failover', cause: 'failover' }] : [],
   )
-  const duel = textFor('why.leaders.preempted', { count: preemptions.length })
+  const when = periodText({ fromUs: period.fromUs, untilUs })
+  const duel = textFor('why.leaders.preempted', { count: preemptions.length, period: when })
   return isDuel ? [...facts, { text: duel, rule: 'preemptions', cause: 'preemptions' }] : facts
 }
 

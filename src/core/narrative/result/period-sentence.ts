@@ -16,11 +16,11 @@ export interface PeriodSentences {
   /** About the cluster and its leaders. Each is one short sentence. */
   readonly facts: readonly Fact[]
   readonly wait: StatedWait | null
-  /** The wait, and the error with which its request ended. */
+  /** The wait's sentence, if there is one. */
   readonly quoted: readonly CatalogueText[]
 }
 
-type Example = Situation & Pick<StatedWait, 'client' | 'seq' | 'share'> & { readonly refusal?: string }
+type Example = Situation & Pick<StatedWait, 'client' | 'seq' | 'share'>
 
 /** A wait with more kinds of obstacle takes three lines, and is left out. */
 const obstacleKindsMax = 2
@@ -30,13 +30,14 @@ export function periodSentences(period: Span, run: RecordedRun): PeriodSentences
   const situations =
     run.measures.lostTime && examples.length > 0 ? examples : disruptedIn(period, run.measures)
   const lack = situations[0] && lackFact(situations[0], run)
-  const stated = examples.find(({ chain, refusal }) => chain !== null || refusal !== undefined)
+  const stated = examples.find(({ chain }) => chain !== null)
   const obstacles = stated?.chain ? blockedSources(stated.chain).map(({ obstacle }) => obstacle) : []
-  const longest = new Set(obstacles).size > obstacleKindsMax ? undefined : stated
+  const isShown = stated?.chain && new Set(obstacles).size <= obstacleKindsMax
+  const wait = isShown ? statedWait(stated, stated.chain) : null
   return {
     facts: [...(lack ? [lack] : []), ...leaderFacts(period, situations, run)],
-    wait: longest?.chain ? statedWait(longest, longest.chain) : null,
-    quoted: longest === undefined ? [] : quoted(longest),
+    wait,
+    quoted: wait === null ? [] : [quoted(wait)],
   }
 }
 
@@ -64,10 +65,7 @@ function statedWait({ client, seq, atUs, share }: Example, chain: WaitChain): St
   return { node: chain[0]!.node, text: chainText(chain), sources, kind, rule, client, seq, atUs, share }
 }
 
-function quoted({ client, chain, atUs, refusal }: Example): CatalogueText[] {
-  const at = (text: CatalogueText): CatalogueText =>
-    textFor('why.wait', { text, time: textFor('story.seconds', { value: (atUs / 1_000_000).toFixed(2) }) })
-  if (chain === null) return [textFor('why.wait.refused', { client, reason: refusal! })]
-  const isSaid = refusal === undefined || chain[0]!.text.values['reason'] === refusal
-  return [at(chainText(chain)), ...(isSaid ? [] : [textFor('why.wait.refused', { client, reason: refusal })])]
+function quoted({ text, atUs }: StatedWait): CatalogueText {
+  const time = textFor('story.seconds', { value: (atUs / 1_000_000).toFixed(2) })
+  return textFor('why.wait', { text, time })
 }

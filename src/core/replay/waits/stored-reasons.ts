@@ -108,14 +108,14 @@ function sumsOf(samples: readonly Sample[], movesUs: readonly number[], endUs: n
 function examplesOf(late: readonly LateRequest[], context: ProfileContext): WaitExample[] {
   const { movesUs, history } = context
   const samples = late
-    .flatMap(({ request, refusal, samples: own }) => own.map((sample) => ({ ...sample, request, refusal })))
+    .flatMap(({ request, samples: own }) => own.map((sample) => ({ ...sample, request })))
     .filter(({ clientUs }) => clientUs > 0)
   const conditions = new ConditionFinder(history)
   return rankedGroups(samples, (sample) => `${countBefore(movesUs, sample.atUs + 1)} ${sample.reason}`)
     .slice(0, lostTimeLimits.examples)
     .map((group): WaitExample => {
       const bySituation = rankedGroups(group, ({ unmet, isCutOff }) => `${unmet?.members.join()} ${isCutOff}`)
-      const { reason, chain, request, refusal, atUs } = typicalOf(bySituation[0]!)
+      const { reason, chain, request, atUs } = typicalOf(bySituation[0]!)
       const lackOf = (sample: (typeof group)[number]) =>
         lackAt(sample.atUs, sample.request, sample.chain, context, conditions)
       const lack = joinedLack(bySituation.map((alike) => lackOf(typicalOf(alike))))
@@ -126,7 +126,6 @@ function examplesOf(late: readonly LateRequest[], context: ProfileContext): Wait
         seq: request.seq,
         atUs,
         chain,
-        ...(refusal !== null && { refusal }),
         ...(lack !== null && { lack }),
       }
     })

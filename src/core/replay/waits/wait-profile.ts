@@ -46,8 +46,6 @@ export interface LateRequest {
   readonly fromUs: number
   /** At least one. */
   readonly samples: readonly Sample[]
-  /** The error with which a node aborted it. Null for a redirect, and for an error that a wait already explains. */
-  readonly refusal: string | null
 }
 
 interface OpenRequest {
@@ -114,7 +112,7 @@ export class WaitProfile {
       const isLate = this.#lateKeys !== null || endUs - open.traced.sinceUs > this.#options.deadlineUs
       if (!isLate) continue
       if (open.taken.length === 0) this.#sample(open, endUs)
-      this.#recordLate(open, endUs, null)
+      this.#recordLate(open, endUs)
     }
     this.#open.clear()
     return this.#late
@@ -162,7 +160,7 @@ export class WaitProfile {
   }
 
   #onCompleted(event: EventOf<'completed'>): void {
-    const { client, reason, timeUs } = event
+    const { client, timeUs } = event
     const open = this.#open.get(client)
     if (open === undefined) return
     this.#open.delete(client)
@@ -173,8 +171,7 @@ export class WaitProfile {
     const wasNeverSent = refusal?.by === client && asked.size === 0
     if (wasNeverSent) open.taken.length = 0
     if (!isOverdue || open.taken.length === 0) this.#sampleEnd(open, timeUs)
-    const isAborted = refusal?.isUnexplained === true && !isAnswer(event)
-    this.#recordLate(open, timeUs, isAborted ? reason : null)
+    this.#recordLate(open, timeUs)
   }
 
   /** Takes a last sample. It is dropped if it has no reason, as after an abort, so that the previous reason lasts to the end. */
@@ -184,11 +181,7 @@ export class WaitProfile {
   }
 
   /** Records the request as late, and divides its duration among its samples. */
-  #recordLate(
-    { traced: { request, sinceUs }, taken }: OpenRequest,
-    endUs: number,
-    refusal: string | null,
-  ): void {
+  #recordLate({ traced: { request, sinceUs }, taken }: OpenRequest, endUs: number): void {
     const midpoints = taken.slice(1).map(({ atUs }, i) => Math.round((taken[i]!.atUs + atUs) / 2))
     const boundaries = [sinceUs, ...midpoints, endUs]
     const toDeadlineUs = Math.max(0, this.#options.deadlineUs - (endUs - sinceUs))
@@ -197,7 +190,7 @@ export class WaitProfile {
       const isLast = i === taken.length - 1
       return { ...sample, fromUs, untilUs, clientUs: untilUs - fromUs + (isLast ? toDeadlineUs : 0) }
     })
-    this.#late.push({ request, fromUs: sinceUs, samples, refusal })
+    this.#late.push({ request, fromUs: sinceUs, samples })
   }
 }
 
