@@ -40,6 +40,7 @@ const crash: LabStep = {
   facts: {},
   secret: false,
   perStudent: false,
+  subject: { isAboutData: true, isAboutService: true, figures: [], baseline: null },
 }
 const programming: LabStep = {
   kind: 'programming',

@@ -216,8 +216,8 @@ test('an incident offers only its own values of its own settings, and a drill on
 
 test('a move that an action has ordered excuses exactly that event, once', () => {
   const moves = new OrderedMoves()
-  moves.order({ kind: 'heal', fault: 'f5' })
-  moves.order({ kind: 'inject', fault: { kind: 'crash', target: 'n2', atMs: 0, untilMs: null } })
+  moves.order({ kind: 'heal', fault: 'f5', atMs: 0 })
+  moves.order({ kind: 'crash', target: 'n2', atMs: 0, untilMs: null })
   const heals = (fault: string) => moves.take({ kind: 'healed', fault } as EventOf<'healed'>)
   const injects = (faultKind: string, ...targets: readonly string[]) =>
     moves.take({ kind: 'injected', faultKind, targets } as EventOf<'injected'>)
