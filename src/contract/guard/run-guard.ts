@@ -319,6 +319,9 @@ export const measuresGuard = record({
   serviceBlame: v.exactOptional(serviceBlame),
   dataBlame: v.exactOptional(dataBlame),
   missedWrite: v.exactOptional(missedWrite),
+  discards: v.exactOptional(
+    v.array(record({ seq: count, timeUs: amount, node: text(40, 1), index: v.number(), count })),
+  ),
   writeFates: v.exactOptional(
     v.array(record({ client: text(40), callUs: amount, fate: choice(fates), atUs: amount, nodes: names })),
   ),

@@ -58,6 +58,7 @@ export function runMeterOptions(
     }),
     hasNoElections: hasNoElections(experiment, protocol),
     ...(protocol.id !== systemProtocol && { noteText: noteTextOf(protocol) }),
+    overwrittenLog: protocol.overwrittenLog,
     hidesNodeMessages: protocol.external?.carriesMessages === false,
     ...(maelstrom !== undefined && { maelstrom }),
   }

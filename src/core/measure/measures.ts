@@ -22,6 +22,7 @@ import type { LatencyBin } from './latency-bins.ts'
 import type { LiveFigures } from './live-figures.ts'
 import type { MaelstromTraffic } from './maelstrom-traffic.ts'
 import { createMeter, type MeterOptions } from './meter.ts'
+import type { Discard } from '../trace/replaced-entries.ts'
 import type { Said } from './note-log.ts'
 import type { Reading } from './metrics.ts'
 import type { SiteMeasures } from './site-measures.ts'
@@ -74,6 +75,8 @@ export interface Measures {
   readonly missedWrite?: MissedWrite
   /** Those of the user's unanswered or lost writes whose fate the nodes' files show. Omitted if there are none, and up to 0.9.0. */
   readonly writeFates?: readonly WriteFate[]
+  /** The log entries that were replaced without a note. Omitted if there are none, and up to 0.10.0. */
+  readonly discards?: readonly Discard[]
   /** The blame for `worst`. Its `missed` are those of the whole re-run, or 0 if all lie in start-up. Omitted likewise. */
   readonly serviceBlame?: Blame<ServiceRemainder>
   /** The reasons for which the late requests waited. Omitted if there are none, if the nodes state no waits, and up to 0.9.0. */

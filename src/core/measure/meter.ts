@@ -30,6 +30,7 @@ import { LiveMeter } from './live-figures.ts'
 import { TrafficCounter } from './maelstrom-traffic.ts'
 import type { Leadership, Measures } from './measures.ts'
 import { metrics } from './metrics.ts'
+import { replacedEntries, type Discard, type OverwrittenLog } from '../trace/replaced-entries.ts'
 import { NoteLog, type NoteText, type Said } from './note-log.ts'
 import { recoveriesOf } from './recovery.ts'
 import { Windows } from './windows.ts'
@@ -75,6 +76,8 @@ export interface MeterOptions extends Partial<Baseline> {
   readonly hasNoElections?: boolean
   /** If omitted, or unless `charted`, the nodes' notes are not collected. */
   readonly noteText?: NoteText
+  /** If omitted, or unless `charted`, replaced entries are not collected. */
+  readonly overwrittenLog?: OverwrittenLog | undefined
   /** If set, messages are also counted as Maelstrom counts them. */
   readonly maelstrom?: MaelstromWorkload
 }
@@ -132,6 +135,8 @@ class RunMeter implements Meter {
   readonly #faults: FaultLog
   readonly #interventions: InterventionLog
   readonly #notes: NoteLog | null
+  readonly #discardAt: ReturnType<typeof replacedEntries> | null
+  readonly #discards: Discard[] = []
   readonly #consistency: ConsistencyMeter
   readonly #isQuorumKnown: boolean
   readonly #reads: ReadCurveLog | null
@@ -201,6 +206,8 @@ class RunMeter implements Meter {
     this.#faults = new FaultLog(new LinkMatcher(links), system.timeoutUs, options.consistency?.isSystem)
     this.#cluster = new ClusterLog(system, options.isTrafficOff ?? false)
     this.#notes = this.#isCharted && options.noteText !== undefined ? new NoteLog(options.noteText) : null
+    this.#discardAt =
+      this.#isCharted && options.overwrittenLog ? replacedEntries(options.overwrittenLog) : null
     this.#hasNoElections = options.hasNoElections ?? false
     this.#shardLeaders = options.shardLeaders
     this.#requests = new RequestLog(deadlineMs * 1000, windowUs)
@@ -229,6 +236,8 @@ class RunMeter implements Meter {
     if (!this.#isWorkOver) for (const { fold } of this.#folds) fold.observe(event)
     if (kind === 'sent') return this.#onSent(event)
     if (isTraffic) return
+    const discard = this.#discardAt?.(event)
+    if (discard) this.#discards.push(discard)
     if (!this.#isWorkOver) this.#upToDate?.observe(event)
     if (kind === 'synced' || (kind === 'started' && !this.#isWorkOver)) this.#live.observe(event)
     if (kind === 'wrote' || kind === 'synced') return
@@ -341,6 +350,7 @@ class RunMeter implements Meter {
       operations: { ok, fail, info: info + this.#requests.pendingCount },
       requests,
       ...(said !== null && { said }),
+      ...(this.#discards.length > 0 && { discards: [...this.#discards] }),
       throughputPerSecond: workloadUs > 0 ? (this.#okInTime * 1_000_000) / workloadUs : 0,
       latencyMs: latencyMsOf(this.#latency),
       ...figures,

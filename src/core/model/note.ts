@@ -133,7 +133,7 @@ export function isFragmentNote(note: Note): note is FragmentNote {
   return note.kind === 'corrupt' || note.kind === 'rebuilt' || note.kind === 'unrecoverable'
 }
 
-/** The notes with which a node gives up the end of its log: Raft's, and primary-backup's. */
+/** The notes with which a node gives up entries of its log. */
 export const discardNotes: readonly string[] = ['truncated', 'discarded']
 
 export function isDiscardNote(note: Note): boolean {

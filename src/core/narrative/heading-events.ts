@@ -9,6 +9,7 @@ import {
 } from '../model/note.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
+import { discardEvent, type Discard } from '../trace/replaced-entries.ts'
 
 /**
  * The events worth a heading that no later event has superseded, oldest first. An event supersedes the previous one on the
@@ -32,6 +33,15 @@ export function currentKeyEvents(
     if (stepsDown || isNotable(info, event)) bySubject.set(subject, event)
   }
   return [...bySubject.values()]
+}
+
+/** The narrated events, with the discards among them that no note records. */
+export function withDiscards(
+  narratedEvents: readonly TraceEvent[],
+  discards: readonly Discard[],
+): readonly TraceEvent[] {
+  if (discards.length === 0) return narratedEvents
+  return [...narratedEvents, ...discards.map(discardEvent)].sort((a, b) => a.seq - b.seq)
 }
 
 /** The protocol's notes take the heading from this long after a key event on. */

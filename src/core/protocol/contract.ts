@@ -25,6 +25,7 @@ import { literal, type CatalogueText } from '../text/catalogue-text.ts'
 import type { DurabilityRule } from '../trace/durability-rule.ts'
 import type { FinalCheck, Invariant } from '../trace/invariant.ts'
 import type { ReplicaListener, ReplicaModel } from '../trace/replica-model.ts'
+import type { OverwrittenLog } from '../trace/replaced-entries.ts'
 import type { StoredWrites, WriteListener } from '../trace/stored-writes.ts'
 import type { ProtocolCode } from '../code/manifest.ts'
 import type { Guide, RuleDefinition, Say } from './_parts/guide.ts'
@@ -443,6 +444,8 @@ export interface ProtocolInfo {
   isDiskless?(config: Config): boolean
   /** The kind of rows in its nodes' logs (`NodeView.log`). Null if nothing is replicated. */
   readonly log: LogKind | null
+  /** Set if a node replaces entries without a note. `explain` then also describes the note of a `discardEvent`. */
+  readonly overwrittenLog?: OverwrittenLog
   /** The layout of the nodes in the cluster diagram. By default, all nodes are on one circle. */
   formation?(cluster: Cluster): LayoutHints
   /** Describes an invalid combination of settings, or returns null. Each field is already within its bounds. */

@@ -19,6 +19,7 @@ import { fitting, type Transcript, type TranscriptQuery } from '../../core/trans
 import { listened, ItemCollector } from '../../core/transcript/items.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
+import { discardEvent, replacedEntries } from '../../core/trace/replaced-entries.ts'
 import { lanes } from '../../core/trace/lane.ts'
 import { experimentProblem } from '../../core/experiment/validation/experiment-problem.ts'
 import { yieldOrAbort } from '../../platform/event-loop.ts'
@@ -39,6 +40,7 @@ interface Reading {
   readonly key: string
   readonly items: ItemCollector
   readonly replayer: Replayer | null
+  readonly discardAt: ReturnType<typeof replacedEntries> | undefined
   /** Why the events are not replayed: the recording is `light`, or the run too `heavy`. */
   readonly limit: Transcript['limit']
   last: Position
@@ -160,7 +162,9 @@ export class TranscriptReader {
     const replayer = isBuiltIn && limit === null ? await this.#replayerBefore(run, fromUs) : null
     const seq = replayer?.seq ?? startSeqOf(run, subject)
     const items = new ItemCollector(info, driverCapabilities[experiment.driver].recordsEveryDrop)
-    this.#reading = { key, items, replayer, limit, last: { seq, timeUs: fromUs } }
+    const disks = [...(replayer?.nodes ?? [])].map(([id, node]) => [id, node.replayState.disk] as const)
+    const discardAt = info.overwrittenLog && replacedEntries(info.overwrittenLog, disks)
+    this.#reading = { key, items, replayer, discardAt, limit, last: { seq, timeUs: fromUs } }
     return this.#reading
   }
 
@@ -185,6 +189,8 @@ export class TranscriptReader {
       const shown = event.timeUs < fromUs ? null : this.#shown(event)
       const causes = replayer?.nodes.get(actorOf(event))?.replayState.causes ?? null
       if (shown !== null) items.observe(shown, [...this.#reasons], causes)
+      const discard = reading.discardAt?.(event)
+      if (shown !== null && discard) items.observe(discardEvent(discard), [], null)
       reading.last = event
       // The first event after the time is read too. From it, the next call can tell at once that there is nothing to read.
       if (event.seq >= until.seq || event.timeUs > until.timeUs) break

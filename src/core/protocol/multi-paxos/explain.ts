@@ -3,12 +3,15 @@ import { ballotText, type Ballot } from '../../model/algorithms/ballot.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import type { DiscardNote } from '../../trace/replaced-entries.ts'
 import type { PaxosNote } from './messages.ts'
 
 /** The event feed's sentence for a note; null for the notes that every command produces. */
 export function explain(note: Note, node: NodeId): CatalogueText | null {
-  const fact = note as PaxosNote
+  const fact = note as PaxosNote | DiscardNote
   switch (fact.kind) {
+    case 'discarded':
+      return textFor('multi-paxos.note.discarded', { node, slot: fact.index, count: fact.count })
     case 'role':
       return textFor(`multi-paxos.note.${fact.leads ? 'leads' : 'follows'}`, { node, role: fact.role })
     case 'restored':

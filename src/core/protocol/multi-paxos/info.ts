@@ -4,7 +4,7 @@ import type { MessagePurposes } from '../../model/display/purpose.ts'
 import type { ProtocolInfo, Config, ConfigField, Cluster, RoleDeclaration } from '../contract.ts'
 import { leaderElected } from '../_parts/key-moment.ts'
 import { settingsOf, tables } from './state.ts'
-import type { PaxosMessage } from './messages.ts'
+import { sameCommand, type PaxosMessage, type Vote } from './messages.ts'
 import { explain } from './explain.ts'
 import { paraphrase } from './paraphrase.ts'
 import { textbookMove } from './textbook-move.ts'
@@ -106,6 +106,10 @@ export const multiPaxosInfo: ProtocolInfo = {
   paperNames: { 'Promise.votes': 'accepted', 'RepairResponse.votes': 'accepted' },
   tables,
   log: { holds: 'entries', tables: ['slots'] },
+  overwrittenLog: {
+    table: 'slots',
+    sameCommand: (before, after) => sameCommand((before as Vote).command, (after as Vote).command),
+  },
   configProblem,
   explain,
   paraphrase,

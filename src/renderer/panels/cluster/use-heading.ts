@@ -12,6 +12,7 @@ import {
   isStuck,
   isTrouble,
   isUndisturbed,
+  withDiscards,
 } from '../../../core/narrative/heading-events.ts'
 import { withOwnClientNamed } from '../../../core/narrative/own-client-name.ts'
 import { handlingOf, quotationOn, type Quotation, type Topic } from '../../../core/narrative/quotation.ts'
@@ -136,8 +137,11 @@ export function useHeading(): ComputedRef<Heading> {
     return { info, config, nowUs, nodes, isFast, partitions: partitions.value, workUntilUs }
   })
   const eventCount = computed(() => indexAfter(workbench.feedEvents, workbench.nowUs))
+  const discards = stable(
+    () => workbench.measures?.discards?.filter(({ timeUs }) => timeUs <= workbench.nowUs) ?? [],
+  )
   const events = computed(() => {
-    const soFar = workbench.feedEvents.slice(0, eventCount.value)
+    const soFar = withDiscards(workbench.feedEvents.slice(0, eventCount.value), discards.value)
     const narrated = stepView()?.unscripted(soFar) ?? soFar
     const keys = workbench.protocol === null ? [] : currentKeyEvents(workbench.protocol, narrated)
     return { keys, latest: headingEvent(keys, narrated), isUndisturbed: isUndisturbed(narrated) }

@@ -1,0 +1,61 @@
+/** Finds the discarded log entries of a protocol that overwrites them without a note. */
+import type { Json } from '../base/json.ts'
+import { damageOf } from '../model/damage.ts'
+import { applyWrite, type DiskImage } from '../model/durable.ts'
+import type { NodeId } from '../model/identity.ts'
+import { onDurableWrites } from './durable-writes.ts'
+import type { EventOf, TraceEvent } from './event.ts'
+
+export interface OverwrittenLog {
+  readonly table: string
+  sameCommand(before: Json, after: Json): boolean
+}
+
+/** At the event `seq`, other commands took the place of `count` entries on the node's disk. `index` is the lowest. */
+export interface Discard {
+  readonly seq: number
+  readonly timeUs: number
+  readonly node: NodeId
+  readonly index: number
+  readonly count: number
+}
+
+export type DiscardNote = { readonly kind: 'discarded' } & Pick<Discard, 'index' | 'count'>
+
+/** A fold that returns each event's discard. `initial` are the disks before the first event, and are not changed. */
+export function replacedEntries(
+  log: OverwrittenLog,
+  initial: readonly (readonly [NodeId, DiskImage])[] = [],
+): (event: TraceEvent) => Discard | null {
+  const { table } = log
+  const disks = new Map<NodeId, DiskImage>(
+    initial.map(([node, disk]) => [node, new Map([[table, new Map(disk.get(table))]])]),
+  )
+  const replaced = new Set<number>()
+  const onWriteEvent = onDurableWrites((node, write) => {
+    if (write.table !== table) return
+    let disk = disks.get(node)
+    if (disk === undefined) disks.set(node, (disk = new Map()))
+    const before = disk.get(table)?.get(write.key)
+    const overwrites = write.kind === 'put' && before !== undefined && damageOf(before) === null
+    if (overwrites && !log.sameCommand(before, write.value)) replaced.add(write.key as number)
+    applyWrite(disk, write)
+  })
+  return (event) => {
+    if (event.kind === 'wiped') disks.delete(event.node)
+    if (event.kind === 'damaged')
+      for (const write of event.writes) disks.get(event.node)?.get(write.table)?.delete(write.key)
+    onWriteEvent(event)
+    if (replaced.size === 0 || !('node' in event)) return null
+    const index = [...replaced].reduce((a, b) => Math.min(a, b))
+    const discard = { seq: event.seq, timeUs: event.timeUs, node: event.node, index, count: replaced.size }
+    replaced.clear()
+    return discard
+  }
+}
+
+/** The discard in the form in which other protocols record theirs. It is for display, and never enters a trace. */
+export function discardEvent({ seq, timeUs, node, index, count }: Discard): EventOf<'noted'> {
+  const note: DiscardNote = { kind: 'discarded', index, count }
+  return { kind: 'noted', seq, timeUs, node, note }
+}
