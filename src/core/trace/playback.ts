@@ -45,7 +45,7 @@ export function clusterAfter(
     if (event.timeUs > untilUs) break
     if (event.kind === 'injected') activeFaults.set(event.fault, event)
     else if (event.kind === 'healed') activeFaults.delete(event.fault)
-    else if (event.kind === 'intervened' && event.deed.kind === 'addNode')
+    else if (event.kind === 'intervened' && event.deed.kind === 'addNode' && event.isVain !== true)
       nodeStates.set(event.deed.node, notStartedNode(event.deed.node))
     else if ('node' in event) {
       const before = nodeStates.get(event.node)

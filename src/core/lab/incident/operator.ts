@@ -84,7 +84,7 @@ export class Operator {
     this.#nowUs = event.timeUs
     if (event.kind !== 'invoked' && event.kind !== 'completed')
       this.#cluster = clusterAfter(this.#cluster, [event])
-    if (event.kind === 'intervened' && event.deed.kind === 'configure')
+    if (event.kind === 'intervened' && event.deed.kind === 'configure' && event.isVain !== true)
       this.#config = { ...this.#config, ...event.deed.config }
     if (event.kind === 'started' && this.#actions.length > 0 && this.#isGone(event.node))
       this.#replacements = { replacedUs: { ...this.#replacements.replacedUs, [event.node]: event.timeUs } }
@@ -190,7 +190,10 @@ export class Operator {
     if (kind === 'add-node' && reason !== null) return this.#refused('rejected', { reason })
     this.#commandCount++
     if (kind === 'remove') yield* this.#inject('remove-member', node)
-    else yield* this.#make({ kind: 'addNode', node, atMs: 0 })
+    else if (!(yield* this.#make({ kind: 'addNode', node, atMs: 0 }))) {
+      this.#commandCount--
+      return this.#refused('byCluster')
+    }
     const result = yield* this.#awaitResult((event) =>
       event.kind === 'noted' && event.node === leader && event.note.kind === 'configured'
         ? this.#done(kind, { node, leader })
@@ -207,8 +210,8 @@ export class Operator {
       this.#info,
     )
     if (reason !== null) return this.#refused('rejected', { reason })
-    yield* this.#make({ kind: 'configure', config, atMs: 0 })
-    return this.#done('set')
+    const isMade = yield* this.#make({ kind: 'configure', config, atMs: 0 })
+    return isMade ? this.#done('set') : this.#refused('byCluster')
   }
 
   /** Returns the fault's id. */
@@ -217,9 +220,12 @@ export class Operator {
     return this.#cluster.faults.at(-1)!.fault
   }
 
-  *#make(move: ScriptMove): Procedure<void> {
+  /** Returns false if the cluster has refused the move. */
+  *#make(move: ScriptMove): Procedure<boolean> {
     this.#moves.order(move)
-    while (this.#moves.isAwaited(move)) yield
+    let event = yield
+    while (this.#moves.isAwaited(move)) event = yield
+    return event.kind !== 'intervened' || event.isVain !== true
   }
 
   /** Returns null if no event gives a result in time. */

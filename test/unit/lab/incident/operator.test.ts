@@ -37,7 +37,7 @@ function onCall(goals = ['served', 'kept', 'drill']) {
   } as never)
   let [seq, timeUs, faultCount] = [0, 100_000, causes.length]
   const orders: string[] = []
-  const data = { elements: [1], readCount: 0 }
+  const data = { elements: [1], readCount: 0, refuses: false }
   function emit(body: object): void {
     fold.observe({ ...body, seq: ++seq, timeUs } as never)
     for (const { atMs: _, ...move } of fold.takeMoves())
@@ -48,7 +48,7 @@ function onCall(goals = ['served', 'kept', 'drill']) {
         orders.push(`${move.kind} ${move.target}`)
         emit(injected(`f${++faultCount}`, move))
       } else {
-        emit(intervened(move))
+        emit({ ...intervened(move), ...(data.refuses && { isVain: true }) })
         if (move.kind !== 'ask') continue
         data.readCount++
         request(move.operation, 'ok')
@@ -98,6 +98,22 @@ test.each([
     { fromUs: 100_000, untilUs: null },
     { fromUs: 100_000, untilUs },
   ])
+})
+
+test.each([
+  ['set', set(50), 'done set'],
+  ['add-node', {}, 'done asked'],
+])('%s says at once that the cluster refused it, and can be taken again', (kind, rest, result) => {
+  const { fold, take, wait, data, results } = onCall()
+  data.refuses = true
+  take(kind, rest)
+  expect(results()).toEqual(['refused byCluster'])
+  data.refuses = false
+  take(kind, rest)
+  wait(5_000)
+  expect(results()).toEqual(['refused byCluster', result])
+  take('stop', { node: 'n5' })
+  expect([results()[2], fold.outcome]).toEqual(['refused unknownNode', null])
 })
 
 const refusal = (node: string) => ({
