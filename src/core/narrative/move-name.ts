@@ -38,7 +38,10 @@ export function moveName(move: Intervention, experiment: NarratedExperiment, inf
       return plain(textFor(`deed.name.${move.kind}`, { node: named(move.node) }))
     case 'administer': {
       const { kind, ...operands } = move.command
-      return plain(verbatim([`${move.node}:`, kind, ...Object.values<string>(operands)].join(' ')))
+      const command = Object.values<string>(operands)
+        .map(named)
+        .reduce((words, operand) => textFor('deed.name.operand', { words, operand }), kind)
+      return plain(textFor('deed.name.administer', { node: named(move.node), command }))
     }
     case 'operate':
       return { text: operatorActionText(move.action, info.id), tone: 'own' }
