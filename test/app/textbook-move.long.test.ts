@@ -93,5 +93,9 @@ test('Finish ends the wait of a textbook move without making it', async ({ app }
   await button.click()
   await expect(status).toBeVisible()
   await user.finish()
-  expect((await state()).experiment.faults.map(({ kind }) => kind)).toEqual(['delay'])
+  const faults = (await state()).experiment.faults.map(({ kind, missed }) => [kind, missed?.reason])
+  expect(faults).toEqual([
+    ['delay', undefined],
+    ['crash', 'end'],
+  ])
 })

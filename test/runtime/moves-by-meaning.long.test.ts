@@ -186,6 +186,20 @@ test.each(['simulated', 'live'] as const)(
   },
 )
 
+test('a live run that is finished while a suggested move waits lists that move as left out', async () => {
+  const { host } = await ContinuingHost.start()
+  const { runId } = await host.api['session.start'](sandboxOf(cluster))
+  await frameWith(host, ({ state }) => state.phase === 'running')
+  // No earlier move has hit n1, so no node can reach this moment.
+  const meaning = { atMoment: 'decisionOnDisk', momentNode: 'n1', roles: { n1: 'same' } } as const
+  await host.api['session.play']([{ kind: 'crash', target: 'n1', ...meaning, atMs: 0, untilMs: null }])
+  const done = frameWith(host, ({ state }) => state.phase === 'done')
+  await host.api['session.finish']()
+  await done
+  const { experiment } = await host.api['runs.open'](runId)
+  expect(experiment.faults.at(-1)).toMatchObject({ kind: 'crash', missed: { reason: 'end' } })
+})
+
 test('a script that names an unknown node or moment is refused as a whole', async () => {
   const { host } = await ContinuingHost.start()
   await host.api['session.start']({ ...sandboxOf(cluster), driver: 'simulated' })

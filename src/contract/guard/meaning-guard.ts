@@ -8,5 +8,11 @@ export const meaningFields = {
   atMoment: v.exactOptional(text(100, 1)),
   momentNode: v.exactOptional(text(40, 1)),
   order: v.exactOptional(v.nullable(wholeNumber(0, 1_000_000))),
-  missed: v.exactOptional(record({ reason: choice(missReasons), waitedMs: numberWithin(0, 86_400_000) })),
+  missed: v.exactOptional(
+    record({
+      reason: choice(missReasons),
+      waitedMs: numberWithin(0, 86_400_000),
+      isManual: v.exactOptional(v.literal(true)),
+    }),
+  ),
 }

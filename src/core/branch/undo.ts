@@ -116,21 +116,21 @@ export function withoutLaterMoves(
   moment: RunMoment,
 ): Experiment {
   const explicit = withExplicitFaults(experiment)
-  const deeds = (explicit.deeds ?? []).map(dueAgain)
+  const deeds = (explicit.deeds ?? []).flatMap(dueAgain)
   const undone = new Set<MoveRow | undefined>(
     rows.filter((row) => row.isManual && !isMadeBefore(row, moment)),
   )
-  const faults = faultsWithout(undone, explicit.faults.map(dueAgain), rows)
+  const faults = faultsWithout(undone, explicit.faults.flatMap(dueAgain), rows)
   const interventionRows = rowsOfEntries(deeds, rows)
   const kept = deeds.filter((_, i) => !undone.has(interventionRows[i]))
   const nodes = initialNodesOf(explicit).length + addedNodesOf({ deeds: kept }).length
   return { ...explicit, nodes, faults, deeds: kept }
 }
 
-/** A move that only the end of its run has left out is still to come in a run that continues it. */
-function dueAgain<M extends ScheduledMove>(move: M): M {
+/** A move that only the end of its run has left out is still to come in a run that continues it, unless the user played it. */
+function dueAgain<M extends ScheduledMove>(move: M): M[] {
   const { missed, ...due } = move
-  return missed?.reason === 'end' ? (due as M) : move
+  return missed?.isManual ? [] : [missed?.reason === 'end' ? (due as M) : move]
 }
 
 /** A fault whose heal is undone gets back the end that it had before. */

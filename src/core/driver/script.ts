@@ -66,12 +66,18 @@ export class Script {
   #last = { atUs: -Infinity, isMissed: false }
   #madeCount = 0
 
-  constructor(kind: Script['kind'], moves: readonly ScriptMove[], binder: RoleBinder, endUs = Infinity) {
+  constructor(
+    kind: Script['kind'],
+    moves: readonly ScriptMove[],
+    binder: RoleBinder,
+    endUs = Infinity,
+    missed: ScriptProgress['missed'] = [],
+  ) {
     this.kind = kind
     this.#binder = binder
     this.#moves = [...moves]
     this.#plannedEndUs = endUs
-    this.#progress = { delayUs: 0, endUs, missed: [] }
+    this.#progress = { delayUs: 0, endUs, missed }
   }
 
   /** It is another object after each change. */
@@ -177,7 +183,8 @@ export class Script {
     const waitedMs = this.#retryUs === null ? 0 : Math.max(0, nowUs - dueUs) / 1000
     this.#remove(planned, nowUs, true)
     if (planned.kind === 'heal') return
-    const listed = { ...startingAt(planned, dueUs / 1000), missed: { reason, waitedMs } }
+    const missed = { reason, waitedMs, ...(this.kind === 'user' && { isManual: true as const }) }
+    const listed = { ...startingAt(planned, dueUs / 1000), missed }
     this.#update({ missed: [...this.#progress.missed, { planned, listed }] })
   }
 
@@ -259,10 +266,20 @@ export function scriptedHealsOf(from: ScriptSetup['from']): (ScriptMove & { read
   })
 }
 
-/** The script of moves that the user plays at `nowUs`, from which their times count. */
-export function playedScript(moves: readonly ScriptMove[], nowUs: number, binder: RoleBinder): Script {
+/**
+ * The script of moves that the user plays at `nowUs`, from which their times count. It cancels the `earlier` one, and keeps
+ * what that had missed until then.
+ */
+export function playedScript(
+  moves: readonly ScriptMove[],
+  nowUs: number,
+  binder: RoleBinder,
+  earlier: Script | null,
+): Script {
+  const missed = earlier?.progress.missed
+  earlier?.end(nowUs)
   const timed = moves.map((move) => startingAt(move, move.atMs + nowUs / 1000))
-  return new Script('user', timed, binder)
+  return new Script('user', timed, binder, Infinity, missed)
 }
 
 function usOf({ atMs }: ScriptMove): number {

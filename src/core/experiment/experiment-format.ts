@@ -72,7 +72,8 @@ export function asTemplate(preset: Experiment): Experiment {
 export function experimentFormatOf(file: ExperimentFile): Experiment['format'] {
   const { faults = [], deeds = [], storm, workload, system } = file
   if (!hasEarlierMeanings(file) || file.looseTargets !== undefined) return experimentFormat
-  if ([...faults, ...deeds].some(({ order }) => order !== undefined)) return experimentFormat
+  if ([...faults, ...deeds].some(({ order, missed }) => order !== undefined || missed !== undefined))
+    return experimentFormat
   if (faults.some(hasMeaning) || deeds.some(hasMeaning)) return 6
   if (workload?.opening !== undefined) return 5
   const steered = deeds.reduce((format, one) => Math.max(format, interventionFormatOf(one)), 1)

@@ -48,7 +48,8 @@ export class RunSchedule {
   /** What the script has yet to do has its planned times here. */
   #experiment: Experiment
   #script: ScriptProgress | undefined
-  /** The experiment with the script's delay, until either changes. */
+  #playedMisses: ScriptProgress['missed'] = []
+  /** The experiment with the script's delay and the user's missed moves, until one of them changes. */
   #delayed: Experiment | null = null
   #isFinished = false
   /** The ids of the faults that the script has begun, and has yet to end. */
@@ -74,11 +75,15 @@ export class RunSchedule {
   }
 
   get experiment(): Experiment {
-    return (this.#delayed ??= this.#withDelay())
+    return (this.#delayed ??= this.#playedMisses.reduce(withMissedMove, this.#withDelay()))
   }
 
-  /** Takes the progress of the run's script, which must not be behind the rows. */
-  follow(script: ScriptProgress | undefined): void {
+  /** Takes the progress of the run's script, which must not be behind the rows, and that of the user's. */
+  follow(script: ScriptProgress | undefined, played?: ScriptProgress): void {
+    if (played !== undefined && played.missed.length > this.#playedMisses.length) {
+      this.#playedMisses = played.missed
+      this.#delayed = null
+    }
     const known = this.#script ?? { delayUs: 0, endUs: usOf(this.#experiment), missed: [] }
     if (script === undefined) return
     for (const { planned, listed } of script.missed.slice(known.missed.length)) this.#replace(planned, listed)
@@ -193,6 +198,14 @@ export class RunSchedule {
     this.#delayed = null
     this.#experiment = withFormat(experiment)
   }
+}
+
+/** An addition cannot be listed, because an experiment counts its node, and a later one may add the same. */
+function withMissedMove(experiment: Experiment, { listed }: ScriptProgress['missed'][number]): Experiment {
+  if (listed.kind === 'addNode') return experiment
+  const { faults, deeds = [] } = experiment
+  const added = isFaultMove(listed) ? { faults: [...faults, listed] } : { deeds: [...deeds, listed] }
+  return withFormat({ ...editable(experiment), ...added })
 }
 
 function usOf({ durationSeconds }: Experiment): number {

@@ -55,9 +55,9 @@ export interface Meaning {
   readonly order?: number | null
 }
 
-/** In the experiment of a run, on a move of its script that was left out. No driver makes it. */
+/** In the experiment of a run, on a move that was left out: of its script, or of one that the user played. No driver makes it. */
 export interface Miss {
-  readonly missed?: { readonly reason: MissReason; readonly waitedMs: number }
+  readonly missed?: { readonly reason: MissReason; readonly waitedMs: number; readonly isManual?: true }
 }
 
 /** An entry of an experiment's `faults` or `deeds`. */

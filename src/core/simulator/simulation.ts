@@ -473,8 +473,7 @@ export class Simulation {
 
   /** Replaces the user's script, and makes its moves until one has to wait. */
   play(moves: readonly ScriptMove[]): void {
-    this.#played?.end(this.nowUs)
-    const script = (this.#played = playedScript(moves, this.nowUs, this.#binder))
+    const script = (this.#played = playedScript(moves, this.nowUs, this.#binder, this.#played))
     this.#scriptRunner.schedule(script, this.nowUs + 1)
     while (script.wakeUs <= this.nowUs && !this.#finishing) this.step()
   }
@@ -487,6 +486,11 @@ export class Simulation {
   /** That of the run's own script. */
   get scriptProgress(): ScriptProgress | undefined {
     return this.#script?.progress
+  }
+
+  /** That of the user's script. */
+  get playedProgress(): ScriptProgress | undefined {
+    return this.#played?.progress
   }
 
   /** The end of the workload, which a move that waits delays. */

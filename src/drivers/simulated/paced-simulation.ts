@@ -230,7 +230,7 @@ export class PacedSimulation {
 
   #takeRows(isSteered: boolean): void {
     const rows = this.#simulation.takeMoveRows()
-    this.#schedule.follow(this.#simulation.scriptProgress)
+    this.#schedule.follow(this.#simulation.scriptProgress, this.#simulation.playedProgress)
     this.#schedule.take(rows, isSteered)
     for (const row of rows) this.#unrecordedRows.push(row)
   }

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { withoutLaterMoves } from '../../../src/core/branch/undo.ts'
 import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
 import { inCurrentFormat } from '../../../src/core/experiment/experiment-format.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
@@ -111,6 +112,51 @@ describe('a run ends, and names the moves that it left out', () => {
     const heals = simulate(validExperiment(experiment)).moveRows.filter(({ kind }) => kind === 'heal')
     expect(heals).toEqual([])
   })
+})
+
+describe('a suggested move that waits for its moment', () => {
+  const crash = { kind: 'crash', target: 'leader', atMoment: 'leaderElected', atMs: 0, untilMs: 500 } as const
+  const read = { kind: 'ask', client: 'u1', node: 'n2', operation: { f: 'read', key: 'x' }, atMs: 0 } as const
+  function waiting(change: Partial<Experiment> = {}): Sandbox {
+    const sandbox = new Sandbox('raft', change).wait(1000)
+    sandbox.paced.play([crash, read])
+    return sandbox.wait(200)
+  }
+
+  test.each([3, 7] as const)('is named if a run of format %i ends first, which still replays', (format) => {
+    const { experiment, events } = waiting({ format }).finish()
+    expect(missedText(experiment)).toEqual([
+      'This run left out “crash of the leader, when a leader is elected” and “read x to n2”, because the run ended first.',
+    ])
+    expect(experiment.format).toBe(7)
+    expect(simulate(validExperiment(experiment)).events).toEqual(events)
+  })
+
+  test('is not named once the user has cancelled it', () => {
+    const sandbox = waiting()
+    sandbox.paced.play([])
+    expect(missedText(sandbox.finish().experiment)).toEqual([])
+  })
+
+  test('is not made by a run that continues from before the click', () => {
+    const { experiment, moveRows } = waiting().finish()
+    expect(withoutLaterMoves(experiment, moveRows, { atUs: 500_000 })).toMatchObject({
+      faults: [{ kind: 'delay' }],
+      deeds: [],
+    })
+  })
+})
+
+test('a played command whose role nobody takes is named by that role, also after the next script', () => {
+  const sandbox = new Sandbox('raft').wait(1000)
+  const command = { kind: 'transferLeadership', to: 'n2' } as const
+  sandbox.paced.play([
+    { kind: 'administer', node: 'n1', command, roles: { n1: 'leader', n2: 'same' }, atMs: 0 },
+  ])
+  sandbox.wait(5100).paced.play([])
+  expect(missedText(sandbox.finish().experiment)).toEqual([
+    'This run left out “the leader: transferLeadership the same node”, because no node was free in the role.',
+  ])
 })
 
 test('a repeat with the same seed makes the moves at and after a key moment at their recorded times', () => {

@@ -568,6 +568,7 @@ export class ClusterControl implements Calls {
       isStepping: this.#shared.halt.isStepping,
       pace: { ...this.#pace.state, awaitedMoment: this.#scripts.awaitedMoment },
       script: this.#scripts.progress,
+      played: this.#scripts.playedProgress,
       nodes: this.#handles.map(({ id, isUp, isPaused: paused, view, activity, isUnstarted }, index) => ({
         node: id,
         up: isUp,

@@ -37,6 +37,8 @@ export interface LiveFrame {
   readonly pace: PaceState
   /** That of the run's own script. */
   readonly script?: ScriptProgress | undefined
+  /** That of the user's script. */
+  readonly played?: ScriptProgress | undefined
   readonly events: readonly TraceEvent[]
   /** The rows of moves that are new or have changed. A row comes no later than its event. */
   readonly moveRows: readonly MoveRow[]

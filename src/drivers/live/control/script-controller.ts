@@ -54,6 +54,11 @@ export class ScriptController {
     return this.#scripts[0]?.progress
   }
 
+  /** That of the user's script. */
+  get playedProgress(): ScriptProgress | undefined {
+    return this.#played?.progress
+  }
+
   /** The moment that the user's script waits for. */
   get awaitedMoment(): string | null {
     return this.#played?.awaitedMoment ?? null
@@ -82,8 +87,8 @@ export class ScriptController {
   /** Replaces the user's script. Resolves when its moves are made, or one has to wait. */
   async play(moves: readonly ScriptMove[], pausedState: PausedState | null): Promise<void> {
     await this.load()
-    this.#played?.end(this.#nowUs)
-    await this.#run((this.#played = playedScript(moves, this.#nowUs, this.#binder!)), null, pausedState)
+    this.#played = playedScript(moves, this.#nowUs, this.#binder!, this.#played)
+    await this.#run(this.#played, null, pausedState)
   }
 
   /** Makes the moves that wait for these moments of the node. */
