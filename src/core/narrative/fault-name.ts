@@ -163,7 +163,7 @@ function targetOf(faults: readonly RecordedFault[], roleOf?: RoleOf): Phrase {
 }
 
 function nodesOf(nodes: readonly NodeId[], roleOf?: RoleOf): Phrase {
-  if (nodes.length > namedMax) return textFor('why.nodes', { count: nodes.length })
+  if (nodes.length > namedMax) return textFor('transcript.nodes', { count: nodes.length })
   const role = nodes.length === 1 ? roleOf?.(nodes[0]!) : undefined
   return role === undefined ? nameList(nodes) : textFor('page.nodeInRole', { node: nodes[0]!, role })
 }

@@ -27,7 +27,7 @@ const outOfReachObstacles: readonly Obstacle[] = ['down', 'paused', 'partition']
 export function chainText(chain: WaitChain): CatalogueText {
   const waits = joined(chain.map(stepText))
   const inTheWay = obstaclesText(chain)
-  return inTheWay === null ? waits : textFor('why.chain.blocked', { waits, obstacles: inTheWay })
+  return inTheWay === null ? waits : textFor('text.setting', { title: waits, value: inTheWay })
 }
 
 function stepText({ text, heardUs }: ChainStep): CatalogueText {
@@ -80,7 +80,7 @@ function canDoWithoutBlocked({ count, sources }: ChainStep): boolean {
 function clauseOf(obstacle: Obstacle, sources: readonly ChainSource[]): CatalogueText {
   const count = sources.length
   const names = sources.map(({ node }) => node).sort(byName)
-  const nodes = count > namedMax ? textFor('why.nodes', { count }) : nameList(names)
+  const nodes = count > namedMax ? textFor('transcript.nodes', { count }) : nameList(names)
   const text = textFor(`why.chain.obstacle.${obstacle}`, { nodes, count })
   const roundTripUs = Math.min(...sources.map((source) => source.roundTripUs ?? 0))
   return roundTripUs === 0 ? text : textFor('why.chain.roundTrip', { text, time: duration(roundTripUs) })
@@ -104,5 +104,5 @@ export function waitingRequestText(request: WaitingRequest, nowUs: number): Cata
 }
 
 function joined(clauses: readonly CatalogueText[]): CatalogueText {
-  return clauses.reduce((first, second) => textFor('why.chain.clauses', { first, second }))
+  return clauses.reduce((first, second) => textFor('text.both', { first, second }))
 }

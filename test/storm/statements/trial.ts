@@ -104,7 +104,7 @@ export async function trialOf(experiment: Experiment): Promise<Trial> {
 /** The sentences of the answer that do not name faults or re-runs. */
 export function mechanismOf({ lead, detail, hasMechanism }: WhyAnswer): string[] {
   const flattened = (text: CatalogueText): CatalogueText[] =>
-    text.key === 'why.sentences'
+    text.key === 'given.sentences'
       ? Object.values(text.values).flatMap((part) => flattened(part as CatalogueText))
       : [text]
   const isAboutFaults =

@@ -27,7 +27,7 @@ describe('a follower that answers reads from its own state', () => {
     expect(why('en')).toContain(
       'n3 answered u1’s read of x without “write x 102” (entry 3). That write was then on the disks of n1 and n2. It was still in flight to n3.',
     )
-    expect(why('zh-CN')).toContain('n3 应答了 u1 对 x 的读取，但缺少“write x 102”（条目 3）。')
+    expect(why('zh-CN')).toContain('n3 应答了 u1 对 x 的读取，但缺少“write x 102”（第 3 条）。')
   })
 
   test.each([

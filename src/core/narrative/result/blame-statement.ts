@@ -73,7 +73,7 @@ export function blameStatement<R>(
   const acting = actingBefore(run, untilUs)
   const others = interventionSentences(acting, run)
   if (measures.faults.length === 0) {
-    const lead = textFor(others.length === 0 ? 'why.noFaults' : 'why.onlyMoves')
+    const lead = textFor(others.length === 0 ? 'source.tested.noFaults' : 'why.onlyMoves')
     return { state: 'no-fault', faults: [], effects: [], sentences: [lead, ...others] }
   }
   const unclear = (key: string): readonly CatalogueText[] => (inForce.length > 0 ? inForce : [textFor(key)])
@@ -136,12 +136,9 @@ export function blameStatement<R>(
   if (relation === 'several' && !faults.every(contributes)) {
     const isShown = faults.some(contributes)
     const named = reports.filter(({ fault }) => (isShown ? contributes(fault) : sets[0]!.includes(fault)))
-    const sentence = textFor(
-      isShown ? 'why.several.one' : hasCompany ? 'why.several.withMoves' : 'why.several.enough',
-      {
-        faults: faultList(named, run),
-      },
-    )
+    const sentence = textFor(isShown ? 'why.several.one' : 'why.several.enough', {
+      faults: faultList(named, run),
+    })
     return { state, faults: named.map(({ fault }) => fault), effects, sentences: [sentence, ...company] }
   }
   const remainder = without.find(({ fault }) => fault === faults[0])
@@ -231,7 +228,7 @@ export function faultList(
       reports.map((report) =>
         faultName(report, measures.faults, faultRoles(experiment, narratedEvents, report)),
       ),
-      conjunction === 'or' ? 'why.or' : 'story.list.last',
+      conjunction === 'or' ? 'comparison.or' : 'story.list.last',
     )
   const kinds = [...new Set(reports.map(({ kind }) => kind))].map((kind) => textFor(`fault.kind.${kind}`))
   return textFor(conjunction === 'or' ? 'why.faults.any' : 'why.faults', {

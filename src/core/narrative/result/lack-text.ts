@@ -98,7 +98,7 @@ export function liesAt(atUs: number, { measures }: RecordedRun): RecordedRun['me
 }
 
 export function fewNames(nodes: readonly NodeId[]): CatalogueText | string {
-  return nodes.length > namedMax ? textFor('why.nodes', { count: nodes.length }) : nameList(nodes)
+  return nodes.length > namedMax ? textFor('transcript.nodes', { count: nodes.length }) : nameList(nodes)
 }
 
 /** `the leader n1 crashed` */

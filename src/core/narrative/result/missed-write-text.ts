@@ -8,7 +8,9 @@ import { nameList } from '../name-list.ts'
 export function missedWriteSentences(missed: MissedWrite): CatalogueText[] {
   const { atUs, client, key, write: text, entry, readBy, holders, answerers } = missed
   const write =
-    entry === undefined ? textFor('why.missed.write', { text }) : textFor('why.missed.entry', { text, entry })
+    entry === undefined
+      ? textFor('comparison.quoted', { text })
+      : textFor('text.quotedWith', { question: text, id: textFor('text.entry', { number: entry }) })
   const answered = textFor('why.missed.answered', {
     nodes: nameList(answerers.map(({ node }) => node).toSorted(byName)),
     client,

@@ -102,7 +102,7 @@ export const servedRules: readonly Rule<MeasuredService, Statement>[] = [
       if (run.worst !== null) return null
       const first = textFor('service.tooShort')
       const hasMissed = countsAtEnd(run.requests).missed > 0
-      const detail = hasMissed ? textFor('why.sentences', { first, second: tallyOf(run) }) : first
+      const detail = hasMissed ? textFor('given.sentences', { first, second: tallyOf(run) }) : first
       return { state: 'unknown', lead: textFor('service.unknown'), detail }
     },
   },
@@ -303,7 +303,7 @@ function withOutages(run: MeasuredService, detail: CatalogueText, stated?: Span)
     ...open.map((outage) => openText('also', outage, run)),
     ...(keys === undefined ? [] : [keysText('service.also.keys', keys)]),
     detail,
-  ].reduce((first, second) => textFor('why.sentences', { first, second }))
+  ].reduce((first, second) => textFor('given.sentences', { first, second }))
 }
 
 function noSuccessText(outages: readonly Span[], followsOpen: boolean): CatalogueText {

@@ -28,7 +28,7 @@ export function systemDataStatement(
     // A loss shows only in the final reads, so that violation may have been a stale read, and the loss a fault's doing.
     return state === 'lost'
       ? blameless('unknown', 'why.unknown', 'system.beforeFaults')
-      : blameless('no-fault', 'why.noFaultNeeded', 'system.beforeFaults')
+      : blameless('no-fault', 'why.no-fault', 'system.beforeFaults')
   const earlier = earlierAnomaly(measures, state)
   if (earlier !== null) return blameless('unknown', 'why.unknown', `system.before.${earlier}`)
   return coincidence('after', faultsDuring(measures, { fromUs: 0, untilUs: violatedUs }), measures)
@@ -79,7 +79,7 @@ function coincidence(
   { faults }: Measures,
   whenNone: CatalogueText = textFor('system.why.none'),
 ): BlameStatement {
-  if (faults.length === 0) return blameless('no-fault', 'why.noFaults')
+  if (faults.length === 0) return blameless('no-fault', 'source.tested.noFaults')
   if (reports.length === 0) return { ...blameless('unknown'), sentences: [textFor('why.unknown'), whenNone] }
   return {
     state: 'inferred',

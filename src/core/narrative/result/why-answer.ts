@@ -123,7 +123,7 @@ function survivalExplanation(run: MeasuredRun): Explanation {
 
 /** The message for a run that missed no deadline. It claims no more than that, unless nothing else happened. */
 function harmlessKey(measures: Measures): string {
-  if (measures.faults.length === 0) return 'why.noFaults'
+  if (measures.faults.length === 0) return 'source.tested.noFaults'
   if (forgivenWait(measures) !== null) return 'why.withinDeadline'
   const hasLacked = measures.quorum?.some(({ state }) => state === 'lost' || state === 'partial')
   return hasLacked ? 'why.unfelt' : 'why.nothing'
@@ -152,7 +152,7 @@ function answerOf(
 function joined(sentences: readonly CatalogueText[]): CatalogueText | null {
   return sentences.length === 0
     ? null
-    : sentences.reduce((first, second) => textFor('why.sentences', { first, second }))
+    : sentences.reduce((first, second) => textFor('given.sentences', { first, second }))
 }
 
 function unknownAnswer(sentences: readonly CatalogueText[]): Explanation {
