@@ -209,7 +209,7 @@ test.each(['Canvas', 'Moodle'])(
 
     const { code, out, err } = await faultline(
       'labs',
-      'check',
+      'grade',
       archive,
       '--labs',
       labFolder,

@@ -192,7 +192,7 @@ test.each([
     const code = await runCommandLine(
       [
         'labs',
-        'check',
+        'grade',
         '--labs',
         labFolder,
         '--workers',
