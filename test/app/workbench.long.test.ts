@@ -380,8 +380,10 @@ test('A remedy opens as rows, which concludes, resumes after a reload, and is sa
   await expect(progress).toContainText('of 2000 runs')
   await user.button('campaign.stop').click()
 
-  await user.open('app.campaign')
+  await user.open('app.runs')
+  await app.getByRole('button', { name: '2 comparisons' }).click()
   await expect(app.getByTestId('saved-comparison')).toHaveText([/1000 seeds/, /20 seeds.*With “Owner check”/])
+  await user.open('app.campaign')
   const openFile = async (name: string, buffer: Buffer): Promise<void> => {
     await user.button('campaign.open').click()
     await app.chooseFiles({ [name]: buffer })
