@@ -159,7 +159,14 @@ const plotWidth = 48
 
 /** One line per cell: the mean and its confidence interval, on a common scale. */
 function plotLines(report: CampaignReport, name: CampaignMeasure, language: Language): string[] {
-  const points = report.measures.filter(({ measure }) => measure === name)
+  // Such a cell loses as much time as its fault lasts, and ready faults differ in length.
+  const waiting = report.cells
+    .filter(({ outcome }) => isFaultTable(report) && (outcome === 'down' || outcome === 'partly-down'))
+    .map(({ settings }) => cellName(settings))
+  const points = report.measures.filter(
+    ({ measure, settings }) =>
+      measure === name && !(name === 'lostMs' && waiting.includes(cellName(settings))),
+  )
   if (points.length === 0)
     return [
       '',

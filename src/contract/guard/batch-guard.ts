@@ -57,7 +57,14 @@ const curves = record({
 const outcome = record({
   hasFault: flag(),
   deadlineMs: amount,
-  lasting: v.nullable(record({ failed: count, served: count, shortMs: measure })),
+  lasting: v.nullable(
+    record({
+      clients: v.array(record({ client: text(100), failed: count, served: count, isStranded: flag() })),
+      lostShare: amount,
+      shortMs: measure,
+    }),
+  ),
+  staysInDoubt: v.exactOptional(v.literal(true)),
   reason: v.nullable(catalogueTextGuard),
   faultFree: v.exactOptional(amount),
 })

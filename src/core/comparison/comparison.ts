@@ -29,6 +29,8 @@ export interface RowInput {
   readonly problem: CatalogueText | null
   /** Absent in a campaign that does not repeat moves by their meaning. */
   readonly setup?: RowSetup
+  /** What the system is for, in a row without a `setup`. */
+  readonly job?: string
   /** Whether the system rejects some of the workload's operations. */
   readonly rejectsOperations: boolean
   /** Whether it would have, so that no row got those operations. */
@@ -75,6 +77,8 @@ export interface ComparisonRow extends Omit<RowInput, 'runs'> {
     /** The checks that all those runs violate. */
     readonly checks: readonly string[]
   } | null
+  /** The checks of safety that any of its runs violates. */
+  readonly violated: readonly string[]
   /** The runs that had a transaction in doubt, and its longest time. Null if that was not measured. */
   readonly blocked: { readonly runs: number; readonly longestMs: number } | null
   /** The runs whose service stopped until the end, and the longest of those outages. Null if there are none. */
@@ -133,7 +137,7 @@ export function compareRows(inputs: readonly RowInput[]): Comparison {
     runs: row.runs,
     typical: typicalOf(row.runs, damage),
     workload: row.setup?.workload,
-    job: row.setup?.job,
+    job: row.setup?.job ?? row.job,
     outcome: cellOutcome(row.runs),
   }))
   const { unequalSchedules, missingFault } = faultMismatches(inputs)
@@ -183,7 +187,7 @@ function leaderCutOf(runs: readonly ComparedRun[]): Pick<Comparison, 'leaderCut'
 }
 
 export function hasUnlikeJobs({ rows, ranked }: Comparison): boolean {
-  return new Set(ranked.map((row) => rows[row]!.setup?.job)).size > 1
+  return new Set(ranked.map((row) => rows[row]!.setup?.job ?? rows[row]!.job)).size > 1
 }
 
 export function blocks({ blocked }: Pick<ComparisonRow, 'blocked'>): boolean {
@@ -236,6 +240,7 @@ function summaryOf({
     undecided: runs.filter(({ data }) => data === 'unknown').length,
     doubt: doubted === undefined ? null : { seed: doubted.seed, reason: doubted.doubt! },
     damage: kind && { kind, runs: worst.length, min: least, max: most, checks },
+    violated: [...new Set(worst.flatMap(({ violated = [] }) => violated))],
     blocked:
       inDoubtMs.length === 0 ? null : { runs: inDoubtMs.filter(Boolean).length, longestMs: max(inDoubtMs)! },
     stopped: stoppedMs.length === 0 ? null : { runs: stoppedMs.length, longestMs: max(stoppedMs)! },

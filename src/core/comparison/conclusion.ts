@@ -20,7 +20,7 @@ import {
 import { isLarge, ruleOf, type Column, type Difference } from './differences.ts'
 import { columnComparison } from './fault-columns.ts'
 import { faultColumnTitle } from './fault-label.ts'
-import { headlineOf, outcomeSentences } from './headline.ts'
+import { headlineOf, noRuns, outcomeSentences } from './headline.ts'
 import { measureName, measureValue } from './measure-text.ts'
 import { withoutOverwrites } from './overwriting-moves.ts'
 import { noLeaderKey } from './ready-faults.ts'
@@ -259,11 +259,13 @@ function tableConclusion(table: Comparison, experiment: Experiment, language: La
     const titled = (text: string): string =>
       formatText(textFor('comparison.table.titled', { title, text }), language)
     const outcomes = outcomeSentences(w)
-    const findings = [...outcomes, ...findingRules.flatMap(({ say }) => say(w))].map(({ text }) => text)
+    const others = findingRules.flatMap(({ say }) => (say === damage ? [] : say(w)))
+    const findings = [...damage(w), ...outcomes, ...others].map(({ text }) => text)
     const isDamaged = own.rows.some(({ damaged }) => damaged > 0)
     return {
       ...conclusionOf(own, experiment, language),
       titled,
+      isDamaged,
       findings: findings.length === 0 ? [] : [titled(joinSentences(findings, language))],
       interest: isDamaged ? 3 : Math.min(2, outcomes.length),
     }
@@ -288,7 +290,12 @@ function tableConclusion(table: Comparison, experiment: Experiment, language: La
     headline: headline.map((sentence, i) =>
       i === 0 ? { ...sentence, text: titled(sentence.text) } : sentence,
     ),
-    details: [...columns.flatMap(({ findings }) => findings), ...general],
+    details: [
+      ...columns
+        .toSorted((a, b) => Number(b.isDamaged) - Number(a.isDamaged))
+        .flatMap(({ findings }) => findings),
+      ...general,
+    ],
     warnings,
     notes: general,
   }
@@ -427,7 +434,7 @@ function noDamage(w: RowWording): Sentence[] {
 function otherColumns(w: RowWording): Sentence[] {
   const { seeds, seedsNeeded, compared, areServedUnlike, rows } = w.comparison
   if (w.active.length === 1) return []
-  if (seeds <= 1) return w.say(seeds === 0 ? 'noRuns' : 'oneRunEach')
+  if (seeds <= 1) return seeds === 0 ? noRuns(w) : w.say('oneRunEach')
   if (seeds < seedsNeeded) return w.say('tooFewSeeds', { seeds, count: seedsNeeded })
   if (w.where(({ missesFault }) => !missesFault).length < 2) return w.say('notCompared.missed')
   if (hasUnlikeJobs(w.comparison)) return w.say('notCompared.jobs')

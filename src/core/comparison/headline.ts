@@ -3,7 +3,8 @@ import { groups } from 'd3-array'
 import { blocks, hasListableRows, hasUnlikeJobs, type Comparison, type ComparisonRow } from './comparison.ts'
 import type { Difference } from './differences.ts'
 import { measureValue } from './measure-text.ts'
-import { isLasting, outcomes, type CellOutcome } from './outcome.ts'
+import { isLasting, outcomes, shadeOf, type CellOutcome } from './outcome.ts'
+import { formatText } from '../text/format.ts'
 import type { RowWording, Sentence } from './row-wording.ts'
 
 const sentencesMax = 2
@@ -14,7 +15,7 @@ const unstatedMeasures: readonly Difference['measure'][] = ['damaged', 'latencyP
 
 export function headlineOf(w: RowWording): Sentence[] {
   const { ranked, rows, seeds, seedsNeeded, compared } = w.comparison
-  if (w.active.length === 0) return w.say('noRuns')
+  if (w.active.length === 0) return noRuns(w)
   const unfit = w.about(
     w.where(({ outcome }) => (outcome?.unfit ?? null) !== null),
     'headline.unfit',
@@ -58,6 +59,14 @@ export function headlineOf(w: RowWording): Sentence[] {
   )
 }
 
+/** If no row can be run, no run is to come, and the reasons are said instead. */
+export function noRuns(w: RowWording): Sentence[] {
+  const { rows } = w.comparison
+  const reasons = rows.flatMap(({ problem }) => (problem === null ? [] : formatText(problem, w.language)))
+  if (reasons.length === 0 || reasons.length < rows.length) return w.say('noRuns')
+  return [...new Set(reasons)].map((text) => ({ text }))
+}
+
 /** The differences that the headline may state. With damage in some rows, a cost comes first. */
 export function statedDifferences({ differences, ranked, rows }: Comparison): Difference[] {
   const damagedCount = ranked.filter((row) => rows[row]!.damaged > 0).length
@@ -79,16 +88,21 @@ export function outcomeSentences(w: RowWording): Sentence[] {
   const { ranked, rows } = w.comparison
   const cellOf = (row: number): CellOutcome => rows[row]!.outcome!
   const tried = ranked.filter((row) => rows[row]!.outcome?.hasFault === true).sort((a, b) => a - b)
-  return groups(tried, (row) => `${cellOf(row).outcome} ${cellOf(row).shortMs === null}`)
+  return groups(tried, (row) => `${shadeOf(cellOf(row))} ${cellOf(row).shortMs === null}`)
     .map(([, alike]) => ({ alike, cell: cellOf(alike[0]!) }))
-    .sort((a, b) => outcomes.indexOf(a.cell.outcome) - outcomes.indexOf(b.cell.outcome))
+    .sort(
+      (a, b) =>
+        outcomes.indexOf(a.cell.outcome) - outcomes.indexOf(b.cell.outcome) ||
+        a.cell.failedShare - b.cell.failedShare,
+    )
     .flatMap(({ alike, cell }) => {
-      const key = `headline.outcome.${cell.outcome}${cell.shortMs === null ? '' : '.short'}`
+      const key = `headline.outcome.${shadeOf(cell)}${cell.shortMs === null ? '' : '.short'}`
       const shortestMs = Math.min(...alike.map((row) => cellOf(row).shortMs ?? 0))
-      const isUnanimous = alike.every((row) => Object.values(cellOf(row).counts).filter(Boolean).length === 1)
+      const divided = alike.filter((row) => Object.values(cellOf(row).counts).filter(Boolean).length > 1)
       const values = {
         what: w.words(key, { time: measureValue('lostMs', shortestMs) }),
-        runs: isUnanimous ? 'all' : 'most',
+        runs: divided.length === 0 ? 'all' : divided.length === alike.length ? 'most' : 'mixed',
+        divided: divided.length === 0 ? '' : w.scope(divided, { isLater: true }),
       }
       return w.about(alike, 'headline.outcome', values, isLasting(cell) ? 'warning' : undefined)
     })

@@ -1,18 +1,19 @@
 /** Words the outcome of a cell. */
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
-import { courses, isLasting, type CellOutcome } from './outcome.ts'
+import { courses, isLasting, shadeOf, type CellOutcome } from './outcome.ts'
 
 const secondsOf = (ms: number): string => (ms / 1000).toFixed(1)
 
 /** `0.6 s lost`, `Down until repair`. */
-export function outcomeText({ outcome, lostMs, shortMs, hasFault, unfit }: CellOutcome): CatalogueText {
+export function outcomeText(cell: CellOutcome): CatalogueText {
+  const { outcome, lostMs, shortMs, hasFault, unfit } = cell
   if (unfit !== null) return textFor('comparison.table.outcome.unfit')
   if (outcome === 'none')
     return textFor(hasFault ? 'comparison.table.outcome.none' : 'comparison.table.outcome.calm')
   if (outcome === 'recovers')
     return textFor('comparison.table.outcome.recovers', { seconds: secondsOf(lostMs.mean) })
   return shortMs === null
-    ? textFor(`comparison.table.outcome.${outcome}`)
+    ? textFor(`comparison.table.outcome.${shadeOf(cell)}`)
     : textFor(`comparison.table.outcome.${outcome}.short`, { seconds: Number(secondsOf(shortMs)) })
 }
 
@@ -21,12 +22,13 @@ export function outcomeFigure({
   outcome,
   lostMs,
   failedShare,
+  shareOf,
   shortMs,
   unfit,
 }: CellOutcome): CatalogueText | null {
   if (unfit !== null) return textFor('comparison.table.figure.unfit', { percent: Math.round(100 * unfit) })
   if (outcome === 'partly-down')
-    return textFor('comparison.table.figure.share', { percent: Math.round(100 * failedShare) })
+    return textFor('comparison.table.figure.share', { percent: Math.round(100 * failedShare), of: shareOf })
   if (shortMs !== null)
     return textFor('comparison.table.outcome.recovers', { seconds: secondsOf(lostMs.mean) })
   const [from, to] = [secondsOf(lostMs.min), secondsOf(lostMs.max)]
@@ -39,5 +41,12 @@ export function otherCourses(cell: CellOutcome): CatalogueText[] {
   const own = isLasting(cell) ? 'lasting' : cell.outcome
   return courses
     .filter((course) => cell.unfit === null && course !== own && cell.counts[course] > 0)
-    .map((course) => textFor('comparison.table.others', { course, count: cell.counts[course], runs }))
+    .map((course) =>
+      textFor('comparison.table.others', {
+        // Beside "No effect", "recovers" would suggest that the other runs do not.
+        course: course === 'recovers' && own === 'none' ? 'loses' : course,
+        count: cell.counts[course],
+        runs,
+      }),
+    )
 }

@@ -1,6 +1,7 @@
 /** What a fault does to a system's service: in one run, and over the runs of a cell. */
-import { extent, greatest, mean, sum } from 'd3-array'
+import { extent, greatest, mean } from 'd3-array'
 import type { Experiment } from '../experiment/experiment.ts'
+import type { Request } from '../measure/account/request.ts'
 import { lengthUs, overlapUs, union, type Span } from '../measure/availability/spans.ts'
 import { mainDisruption } from '../measure/disruption/suspects.ts'
 import type { Measures } from '../measure/measures.ts'
@@ -8,6 +9,7 @@ import { isBackground } from '../measure/recovery.ts'
 import type { Disruption } from '../model/results/disruption.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { ComparedRun } from './compared-run.ts'
+import { clientTallies, failedShareOf, type ClientTally } from './failed-share.ts'
 import { conclusiveLengthMs } from './ready-faults.ts'
 
 /** The mildest comes first. */
@@ -17,14 +19,17 @@ export type Outcome = (typeof outcomes)[number]
 export interface RunOutcome {
   readonly hasFault: boolean
   readonly deadlineMs: number
-  /** Null unless clients were still not served when a fault ended. It counts the requests of the fault's last part. */
+  /** Null unless clients were still not served when a fault ended. It describes the fault's last part. */
   readonly lasting: {
-    readonly failed: number
-    /** Those that succeeded in time. */
-    readonly served: number
+    /** Empty for a saved run, whose measures do not list its requests. */
+    readonly clients: readonly ClientTally[]
+    /** The share of the clients' time that was lost. */
+    readonly lostShare: number
     /** The fault's length, if it was too short to show that the system waits for the repair. */
     readonly shortMs: number | null
   } | null
+  /** Whether a transaction was in doubt for at least half as long as the longest fault. */
+  readonly staysInDoubt?: true
   readonly reason: CatalogueText | null
   /** The availability of the same system without the faults. Only the first runs of a campaign have it. */
   readonly faultFree?: number
@@ -35,12 +40,16 @@ export interface CellOutcome extends Pick<RunOutcome, 'hasFault' | 'deadlineMs' 
   readonly outcome: Outcome
   /** The runs without effect, those that recovered, and those that were still down in whole or in part. */
   readonly counts: { readonly [course in Course]: number }
-  /** Over the runs that have the cell's outcome. */
+  /** Over all runs, like the curve and the metric. */
   readonly lostMs: { readonly mean: number; readonly min: number; readonly max: number }
   /** The share of the requests that fail while the system waits; 0 if it does not wait. */
   readonly failedShare: number
+  /** What that is a share of. It is the clients' time if their requests are not known. */
+  readonly shareOf: 'requests' | 'time'
   readonly shortMs: number | null
-  /** The median of those runs by their lost time. `reason` is its own. */
+  /** The runs that stay in doubt. A takeover soon ends the doubt of the others. */
+  readonly inDoubt: number
+  /** Of the runs that have the cell's outcome, the median by lost time. `reason` is its own. */
   readonly seed: number
   /** The availability without faults, if it is so low that the outcome says nothing about the fault. */
   readonly unfit: number | null
@@ -57,7 +66,11 @@ const downShareMin = 0.9
 const faultFreeMin = 0.9
 
 /** Null if service was not measurable. */
-export function runOutcome(experiment: Experiment, measures: Measures): RunOutcome | null {
+export function runOutcome(
+  experiment: Experiment,
+  measures: Measures,
+  requests?: readonly Request[],
+): RunOutcome | null {
   if (measures.lostMs === null) return null
   const endUs = 1_000_000 * experiment.durationSeconds
   const spans = union(
@@ -66,14 +79,19 @@ export function runOutcome(experiment: Experiment, measures: Measures): RunOutco
       .map(({ fromUs, untilUs }) => ({ fromUs, untilUs: Math.min(endUs, untilUs ?? endUs) })),
   )
   const conclusiveUs = 1000 * conclusiveLengthMs(experiment)
-  const ends = spans.flatMap((span) => lastingIn(span, lengthUs(span) < conclusiveUs, measures) ?? [])
-  const worst = greatest(ends, ({ lasting: { failed, served } }) => failed / (failed + served))
+  const ends = spans.flatMap(
+    (span) => lastingIn(span, lengthUs(span) < conclusiveUs, measures, requests) ?? [],
+  )
+  const worst = greatest(ends, ({ lasting }) => lasting.lostShare)
   const disruption =
     worst === undefined
       ? mainDisruption(measures)
       : greatest(measures.disruptions, (one) => overlapUs(one, worst.part))
   const isHarmed = worst !== undefined || measures.lostMs >= lostMsMin
+  const doubtUs = 1000 * (measures.consistency.inDoubtMsMax ?? 0)
+  const staysInDoubt = spans.length > 0 && spans.every((span) => 2 * doubtUs >= lengthUs(span))
   return {
+    ...(staysInDoubt && { staysInDoubt }),
     hasFault: measures.faults.some((fault) => !isBackground(fault, measures)),
     deadlineMs: measures.deadlineMs,
     lasting: worst?.lasting ?? null,
@@ -88,26 +106,25 @@ export function runOutcome(experiment: Experiment, measures: Measures): RunOutco
 function lastingIn(
   fault: Span,
   isShort: boolean,
-  { series: { requests, throughput, windowUs }, losses, deadlineMs }: Measures,
+  { series: { availability, windowUs }, losses, deadlineMs }: Measures,
+  requests?: readonly Request[],
 ): { part: Span; lasting: NonNullable<RunOutcome['lasting']> } | null {
   // A request that is sent just before the repair may be answered in time after it.
   const untilUs = fault.untilUs - Math.min(1000 * deadlineMs, lengthUs(fault) / 4)
   const part = { fromUs: fault.fromUs + lengthUs(fault) / 2, untilUs }
   const end = { fromUs: untilUs, untilUs: fault.untilUs }
-  const within = (counts: readonly number[] = []): number =>
-    sum(counts.slice(Math.ceil(part.fromUs / windowUs), Math.floor(part.untilUs / windowUs)))
-  const timely = within(requests.onTime)
-  const missed =
-    requests.misses?.filter((miss) => miss.untilUs >= part.fromUs && miss.fromUs < part.untilUs).length ??
-    within(requests.sent?.slow) + within(requests.sent?.unanswered)
+  const windows = availability.slice(Math.floor(part.fromUs / windowUs), Math.ceil(part.untilUs / windowUs))
+  const lostShare = Math.max(0, 1 - (mean(windows) ?? 1))
+  const tallies = (countsAborts: boolean): ClientTally[] =>
+    clientTallies(requests ?? [], { fault, part }, 1000 * deadlineMs, { countsAborts })
+  // An abort is no success. But it is an answer, and occurs without faults too, so it does not show that a fault lasts.
+  const missed = tallies(false)
   const isFelt = isShort
     ? losses.some((loss) => overlapUs(loss, end) > 0)
-    : missed > 0 && missed >= failedShareMin * (missed + timely)
-  if (!isFelt) return null
-  // An abort is an answer in time, but no success.
-  const served = Math.min(timely, Math.round((within(throughput) * windowUs) / 1_000_000))
+    : missed.some(({ isStranded }) => isStranded) ||
+      (requests ? failedShareOf(missed) : lostShare) >= failedShareMin
   const shortMs = isShort ? lengthUs(fault) / 1000 : null
-  return { part, lasting: { failed: Math.max(1, missed) + timely - served, served, shortMs } }
+  return isFelt ? { part, lasting: { clients: tallies(true), lostShare, shortMs } } : null
 }
 
 function causeText({ cause, affects, evidence }: Disruption): CatalogueText {
@@ -155,12 +172,10 @@ export function cellOutcome(all: readonly ComparedRun[]): CellOutcome | null {
   const course = greatest(courses.toReversed(), (one) => runsOf(one).length)!
   const alike = runsOf(course)
   const { seed, reason, deadlineMs, lasting } = alike[Math.floor((alike.length - 1) / 2)]!
-  // Clients that wait send few requests, so one run alone cannot tell "partly" from "wholly".
-  const [failed, served] = (['failed', 'served'] as const).map((name) =>
-    sum(alike, (run) => run.lasting?.[name]),
-  ) as [number, number]
-  const failedShare = failed && failed / (failed + served)
-  const [min, max] = extent(alike, ({ lostMs }) => lostMs) as [number, number]
+  const clients = alike.flatMap((run) => run.lasting?.clients ?? [])
+  const failedShare =
+    clients.length > 0 ? failedShareOf(clients) : (mean(alike, (run) => run.lasting?.lostShare) ?? 0)
+  const [min, max] = extent(runs, ({ lostMs }) => lostMs) as [number, number]
   const faultFree = runs.find((run) => run.faultFree !== undefined)?.faultFree ?? 1
   return {
     outcome: course !== 'lasting' ? course : failedShare < downShareMin ? 'partly-down' : 'down',
@@ -169,15 +184,29 @@ export function cellOutcome(all: readonly ComparedRun[]): CellOutcome | null {
       recovers: runsOf('recovers').length,
       lasting: runsOf('lasting').length,
     },
-    lostMs: { mean: mean(alike, ({ lostMs }) => lostMs)!, min, max },
+    lostMs: { mean: mean(runs, ({ lostMs }) => lostMs)!, min, max },
     failedShare,
+    shareOf: clients.length > 0 ? 'requests' : 'time',
     shortMs: lasting?.shortMs ?? null,
+    inDoubt: runs.filter(({ staysInDoubt }) => staysInDoubt).length,
     hasFault: runs.some(({ hasFault }) => hasFault),
     unfit: faultFree < faultFreeMin ? faultFree : null,
     deadlineMs,
     seed,
     reason,
   }
+}
+
+/** Tells a system that is down from one that still serves a few requests, as its curve shows. */
+export function shadeOf({ outcome, failedShare, shortMs }: CellOutcome): Outcome | 'almost-down' {
+  return outcome === 'down' && shortMs === null && Math.round(100 * failedShare) < 100
+    ? 'almost-down'
+    : outcome
+}
+
+/** The time that such a cell loses says how long its fault lasts, and nothing about the system. */
+export function waitsForRepair(cell: CellOutcome | null): boolean {
+  return isLasting(cell) && cell!.shortMs === null
 }
 
 /** Whether the system, or a part of it, had not returned when the fault ended. */

@@ -12,6 +12,7 @@ import { siteNameOf } from '../model/settings/sites.ts'
 import { hasLastingLeader } from '../protocol/_parts/move-roles.ts'
 import { completeConfig } from '../protocol/contract.ts'
 import { findProtocolInfo, protocolInfoOf } from '../protocol/protocol-info-of.ts'
+import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 
 export const faultPath = 'fault'
 export const ownMoves = 'own'
@@ -45,6 +46,13 @@ export function readyFault(id: string, experiment: Experiment): Fault | null {
   const action = actionOf(id, experiment)
   const lengthMs = Math.max(lengthMsMin, 1000 * Math.ceil(conclusiveLengthMs(experiment) / 1000))
   return action && { ...action, atMs: lengthMs / 4, untilMs: lengthMs / 4 + lengthMs }
+}
+
+/** A split cuts off as many nodes as the system tolerates, which differs between rows. */
+export function readyFaultNotes(id: string, experiment: Experiment): CatalogueText[] {
+  if (id !== 'split') return []
+  const nodes = initialNodesOf(experiment).length
+  return [textFor('comparison.table.cutOff', { count: minorityOf(experiment).length, nodes })]
 }
 
 /** Whether the fault describes the whole run, as slow or lossy links do. */

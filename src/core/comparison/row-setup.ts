@@ -51,6 +51,10 @@ const jobs: { readonly [kind in WorkloadId | ProtocolInfo['family']]?: string } 
   detection: 'detects',
 }
 
+export function jobOf(experiment: Experiment): string {
+  return jobs[experiment.workload.kind] ?? jobs[protocolInfoOf(experiment).family] ?? 'copies'
+}
+
 export function rowSetupOf({ experiment, notes, notedNodes, exclusion }: AdaptedExperiment): RowSetup {
   const { nodes, workload, faults, deeds = [] } = experiment
   const conditions = linkConditions(experiment)
@@ -65,7 +69,7 @@ export function rowSetupOf({ experiment, notes, notedNodes, exclusion }: Adapted
   const config = completeConfig(info.configFields, experiment.config)
   const system = {
     protocol: experiment.protocol,
-    job: jobs[workload.kind] ?? jobs[info.family] ?? 'copies',
+    job: jobOf(experiment),
     timeout: name === undefined ? null : { name, ms: Number(config[name]) },
   }
   return {

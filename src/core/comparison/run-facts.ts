@@ -3,6 +3,7 @@ import { allFaults } from '../experiment/all-faults.ts'
 import type { Experiment } from '../experiment/experiment.ts'
 import { findFaultKind } from '../fault/kinds/index.ts'
 import { unreachedFaults } from '../fault/unreached-faults.ts'
+import type { Request } from '../measure/account/request.ts'
 import { lengthUs } from '../measure/availability/spans.ts'
 import type { Measures } from '../measure/measures.ts'
 import { neverRecovered } from '../measure/recovery.ts'
@@ -24,6 +25,7 @@ export function runFacts(
   measures: Measures,
   answer: DataAnswer,
   rows: readonly MoveRow[] = [],
+  requests?: readonly Request[],
 ): RunFacts {
   const missed = missedMoves(experiment, rows)
   // Runs that were given the same roles and moments differ in their names and times.
@@ -38,7 +40,7 @@ export function runFacts(
     ...unreachedFaults(experiment.faults, measures.faults).map(({ kind, atMs }) => ({ kind, atMs })),
   ]
   const outage = measures.outages.at(-1)
-  const outcome = runOutcome(experiment, measures)
+  const outcome = runOutcome(experiment, measures, requests)
   const isCut = cutsLeader(experiment, measures)
   return {
     data: dataOf(answer, measures),

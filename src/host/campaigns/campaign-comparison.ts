@@ -1,7 +1,7 @@
 /** Reads a campaign's cells as the rows of a comparison. */
 import type { CampaignPlan, Setting } from '../../contract/campaign.ts'
 import { UserError } from '../../contract/user-error.ts'
-import { withMissedMoves } from '../../core/comparison/row-setup.ts'
+import { jobOf, withMissedMoves } from '../../core/comparison/row-setup.ts'
 import type { ComparedRun, RunFacts } from '../../core/comparison/compared-run.ts'
 import { compareRows, type Comparison, type RowInput } from '../../core/comparison/comparison.ts'
 import { compareColumns } from '../../core/comparison/fault-columns.ts'
@@ -62,7 +62,7 @@ function knownCellsOf(plan: CampaignPlan): readonly Cell[] {
 }
 
 function withSetup(row: RowInput, cell: Cell | undefined, { swarm, generator }: CampaignPlan): RowInput {
-  if (cell?.setup === undefined) return row
+  if (cell?.setup === undefined) return cell?.experiment ? { ...row, job: jobOf(cell.experiment) } : row
   const experiment = cell.experiment!
   const hasRandomFaults = swarm || generator !== undefined || experiment.storm !== null
   return {

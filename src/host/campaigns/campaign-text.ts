@@ -7,18 +7,17 @@ import type {
   Setting,
   ViolationGroup,
 } from '../../contract/campaign.ts'
-import type { Comparison } from '../../core/comparison/comparison.ts'
+import type { Comparison, ComparisonRow } from '../../core/comparison/comparison.ts'
 import { variedExperiment } from '../../core/comparison/overwriting-moves.ts'
 import { conclusionOf, conclusionText } from '../../core/comparison/conclusion.ts'
-import type { CellOutcome } from '../../core/comparison/outcome.ts'
-import { outcomeText } from '../../core/comparison/outcome-text.ts'
+import { gridCell } from '../../core/report/comparison/fault-grid.ts'
 import { faultPath, noLeaderKey, ownMoves } from '../../core/comparison/ready-faults.ts'
 import { noCasSetting } from '../../core/experiment/shared-workload.ts'
 import { changesPath, changeTexts } from '../../core/experiment/setting-value.ts'
 import type { Language } from '../../core/text/language.ts'
 import { formatText } from '../../core/text/format.ts'
 import { violationLabel } from '../../core/narrative/violation-label.ts'
-import type { CatalogueText } from '../../core/text/catalogue-text.ts'
+import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { problemInCell } from './cells.ts'
 import { settingText } from '../experiments/setting-text.ts'
 import { setupText, type RowSetup } from '../../core/comparison/row-setup.ts'
@@ -51,7 +50,7 @@ export function campaignReport(
     ...cell,
     ...setupJson(comparison.rows[index]?.setup, language),
     ...(problem !== undefined && { problem: formatText(problem, language) }),
-    ...outcomeJson(comparison.rows[index]?.outcome ?? null, settings, language),
+    ...outcomeJson(comparison.rows[index], settings, language),
     settings: Object.fromEntries(
       settings.filter(({ path }) => path !== faultPath).map(({ path, value }) => [path, value]),
     ),
@@ -75,15 +74,17 @@ export function campaignReport(
   }
 }
 
-/** `outcome` is null if the cell was not tried, or fails without its fault. */
-function outcomeJson(cell: CellOutcome | null, settings: readonly Setting[], language: Language) {
-  const tried = cell?.unfit === null ? cell : null
+/** `outcome` is null if the cell was not tried, or fails without its fault. The words are those of the app's cell. */
+function outcomeJson(row: ComparisonRow | undefined, settings: readonly Setting[], language: Language) {
+  const tried = row?.outcome?.unfit === null ? row.outcome : null
+  const { lead = '', figure = '', reason = '' } = row ? gridCell(row, language) : {}
+  const remarked = textFor('result.remarked', { text: lead, remark: figure })
   return {
     fault: String(settings.find(({ path }) => path === faultPath)?.value ?? ownMoves),
     outcome: tried?.outcome ?? null,
     failedShare: tried?.failedShare ?? null,
-    outcomeText: cell && formatText(outcomeText(cell), language),
-    reason: tried?.reason ? formatText(tried.reason, language) : null,
+    outcomeText: (figure === '' ? lead : formatText(remarked, language)) || null,
+    reason: reason || null,
   }
 }
 

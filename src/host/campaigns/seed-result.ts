@@ -9,6 +9,7 @@ import { runFacts } from '../../core/comparison/run-facts.ts'
 import { SuspicionLog } from '../../core/detect/suspicion-log.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { mayViolateLiveness, reportedVerdicts } from '../../core/experiment/budget/liveness.ts'
+import { RequestLog } from '../../core/measure/availability/request-log.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import { MessageSizeMeter } from '../../core/measure/message-size.ts'
 import type { Baseline } from '../../core/measure/meter.ts'
@@ -33,10 +34,14 @@ export function seedResult(experiment: Experiment, baseline?: Baseline, charted 
   const messageSizes = new MessageSizeMeter()
   const config = completeConfig(protocolInfoOf(experiment).configFields, experiment.config)
   const suspicions = hasDetector({ experiment, config }) ? new SuspicionLog() : null
+  // Only its list is read, which needs neither a deadline nor windows.
+  const requests = new RequestLog(Infinity, Infinity)
   const story: TraceEvent[] = []
   const onEvent = (event: TraceEvent): void => {
     messageSizes.observe(event)
     suspicions?.observe(event)
+    if (event.kind === 'invoked') requests.invoked(event)
+    if (event.kind === 'completed') requests.completed(event, false)
     if (laneOf(event, () => false) === 'story') story.push(event)
   }
   const { outcome, verdicts, measures, moveRows } = runSeed(experiment, {
@@ -51,7 +56,7 @@ export function seedResult(experiment: Experiment, baseline?: Baseline, charted 
   const narratedEvents = story.filter(({ timeUs }) => timeUs <= workUntilUs)
   const reported = mayViolateLiveness(run) ? reportedVerdicts(run) : verdicts
   const data = dataAnswer({ ...run, narratedEvents: [] })
-  const facts = runFacts(run.experiment, measures, data, moveRows)
+  const facts = runFacts(run.experiment, measures, data, moveRows, requests.requests(workUntilUs))
   return {
     answer: outcome.verdict,
     violations: reported.flatMap(violationOf),

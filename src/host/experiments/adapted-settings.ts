@@ -12,6 +12,7 @@ import {
   ownMoves,
   readyFault,
   readyFaultIds,
+  readyFaultNotes,
   withOnlyFault,
   withoutOwnMoves,
 } from '../../core/comparison/ready-faults.ts'
@@ -82,7 +83,11 @@ export function withAdaptedSettings(
   const adapted = carriedOver(calm, settings, isLiteral)
   const ready = readyFault(id, adapted.experiment)
   if (ready === null) throw new UserError(textFor(noLeaderKey))
-  return { ...adapted, experiment: validExperiment(withOnlyFault(adapted.experiment, ready)) }
+  return {
+    ...adapted,
+    experiment: validExperiment(withOnlyFault(adapted.experiment, ready)),
+    notes: [...adapted.notes, ...readyFaultNotes(id, adapted.experiment)],
+  }
 }
 
 /** Malformed text is left for the validation to refuse. */

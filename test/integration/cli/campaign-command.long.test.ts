@@ -334,3 +334,18 @@ test('--each-fault gives each cell its fault and outcome, and a command that rep
   await faultline('run', experimentFile(), '--driver', 'simulated', '--by-meaning', ...settings, '--json')
   expect(stdout).toContain(`"lostMs": ${cells[3]!.measures.lostMs!.mean}`)
 })
+
+test('a table’s line says first that data was damaged, and its plot has no time for a wait until the repair', async () => {
+  const grid = [
+    '--grid',
+    'config.mode=asynchronous,synchronous',
+    '--grid',
+    'fault=majority-down,leader-cut-off',
+  ]
+  await faultline('campaign', 'primary-backup-asynchronous', '--seeds', '1', ...grid, '--plot', 'lostMs')
+  expect(stdout).toMatch(/^[^.]+\. With “Asynchronous”, writes are lost/)
+  expect(stdout).toMatch(/^ *asynchronous +leader-cut-off +Lost writes in 1 of 1 run/m)
+  expect(stdout).toMatch(/^ *synchronous +leader-cut-off +[\d.]+\ss lost/m)
+  expect(stdout).toMatch(/leader-cut-off +\|/)
+  expect(stdout).not.toMatch(/majority-down +\|/)
+})

@@ -54,6 +54,35 @@ test('A short fault does not show that a system waits for the repair', () => {
   expect(leads[3]).toMatch(/^0\.\d s lost$/)
 })
 
+test('A split that strands one client of three fails a third, however fast it fails, and says how many nodes it cuts off', () => {
+  const cells = tableOf(planOf(['raft', 'dynamo'], ['split'], 1)).rows.map((row) => gridCell(row, 'en'))
+  expect(cells.map(({ figure }) => figure)).toEqual(['33 % of requests', '33 % of requests'])
+  expect(cells.map(({ reason }) => /\d of \d nodes cut off/.exec(reason)?.[0])).toEqual([
+    '2 of 5 nodes cut off',
+    '1 of 5 nodes cut off',
+  ])
+})
+
+test('One dead shard of three fails about a third, although every client waits for it most of the time', () => {
+  const plan = planOf(['sharding'], ['other-crash'], 20)
+  // The controller, and three owners of about equally many keys.
+  const even = [
+    { path: 'nodes', values: [4] },
+    { path: 'config.placement', values: ['mod-n'] },
+  ]
+  const { failedShare } = tableOf({ ...plan, grid: [...even, ...plan.grid] }).rows[0]!.outcome!
+  expect(Math.abs(failedShare - 1 / 3)).toBeLessThan(0.07)
+})
+
+test('A cell counts the doubt that waits for the repair, and not that which a takeover ends', () => {
+  const [plain, replicated] = tableOf(
+    planOf(['two-phase-commit', 'sharded-commit'], ['leader-crash'], 4),
+  ).rows
+  expect([plain!.blocked!.runs, replicated!.blocked!.runs]).not.toContain(0)
+  expect(gridCell(plain!, 'en').reason).toMatch(/\d runs? in doubt/)
+  expect(gridCell(replicated!, 'en').reason).not.toContain('doubt')
+})
+
 test('A queue’s worker gets a table’s plan, and its results keep their outcome and curves', () => {
   const viaQueue = (value: unknown): unknown => JSON.parse(JSON.stringify(value))
   const plan = validatePlan(viaQueue(planOf(['raft'], ['majority-down', crashFor(300)], 1)))
@@ -96,8 +125,14 @@ describe('Rows are equal:', () => {
 
 describe('A cell that was not tried has a reason, and no outcome:', () => {
   test('a system without a leader', () => {
-    const [row] = tableOf(planOf(['dynamo'], ['leader-crash', 'other-crash'], 1)).rows
-    expect(gridCell(row!, 'en')).toMatchObject({ lead: '', reason: 'This system has no lasting leader.' })
+    const table = tableOf(planOf(['dynamo'], ['leader-crash', 'other-crash'], 1))
+    expect(conclusionOf(table, sandbox, 'en').details[0]).toBe(
+      'Leader or coordinator crashes. This system has no lasting leader.',
+    )
+    expect(gridCell(table.rows[0]!, 'en')).toMatchObject({
+      lead: '',
+      reason: 'This system has no lasting leader.',
+    })
   })
 
   test('no traffic', () => {

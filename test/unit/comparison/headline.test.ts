@@ -23,7 +23,10 @@ const waiting =
   (served: number, shortMs: number | null = null) =>
   () => ({
     lostMs: 8000,
-    outcome: { ...losing(0)().outcome, lasting: { failed: 5, served, shortMs } },
+    outcome: {
+      ...losing(0)().outcome,
+      lasting: { clients: [{ client: 'c1', failed: 5, served, isStranded: false }], lostShare: 1, shortMs },
+    },
   })
 const withJob = (job: string, row: RowInput): RowInput => ({
   ...row,
@@ -59,6 +62,19 @@ describe('The headline', () => {
       ['With 5 nodes, service goes on.', 'With 3 nodes, service is not back within 3.0 s in most runs.'],
     ],
     [
+      'says "most runs" only of the rows whose runs differ',
+      [nodes(3, (seed) => losing(seed === 1 ? 500 : 0)()), nodes(5, losing(0))],
+      ['In both cases, service goes on (with 3 nodes, in most runs).'],
+    ],
+    [
+      'tells a little service from none',
+      [nodes(3, waiting(0)), nodes(5, (seed) => waiting(seed % 4 === 0 ? 1 : 0)())],
+      [
+        'With 5 nodes, almost all requests fail until the repair.',
+        'With 3 nodes, service waits for the repair.',
+      ],
+    ],
+    [
       'ranks no seconds of rows that both wait for the repair',
       [3, 5].map((size) =>
         nodes(size, () => ({ ...waiting(0)(), lostMs: 3000 * size, longestOutageMs: 3000 * size })),
@@ -83,6 +99,14 @@ describe('The headline', () => {
           nodes(3, () => ({ ...losing(900)(), latencyP50Ms: 50 })),
         ),
         withJob('copies', nodes(5, losing(600))),
+      ],
+      [recovers],
+    ],
+    [
+      'ranks no different jobs in a campaign that repeats moves by name',
+      [
+        { ...nodes(3, losing(900)), job: 'commits' },
+        { ...nodes(5, losing(600)), job: 'copies' },
       ],
       [recovers],
     ],

@@ -57,8 +57,8 @@ const lessons: readonly Lesson[] = [
     name: 'raft-against-two-phase-commit',
     path: 'protocol',
     values: ['raft', 'two-phase-commit'],
-    finds:
-      /^With Two-phase commit, the time lost is [\d.]+ m?s instead of 0 ms\. With Two-phase commit, \d\d\.\d % of the requests are refused or aborted instead of \d\.\d %\./,
+    headline: 'With Raft, service goes on',
+    finds: /^Service and cost are ranked only between systems with the same job\./,
   },
   {
     name: 'cluster-sizes',

@@ -1,8 +1,10 @@
 /** The words and drawings of a table of rows and faults, for the app and for reports. */
-import { blocks, drawnRowsMax, type Comparison, type ComparisonRow } from '../../comparison/comparison.ts'
+import { drawnRowsMax, type Comparison, type ComparisonRow } from '../../comparison/comparison.ts'
 import { joinSentences } from '../../comparison/conclusion.ts'
 import { isLasting } from '../../comparison/outcome.ts'
 import { otherCourses, outcomeFigure, outcomeText } from '../../comparison/outcome-text.ts'
+import { checkName } from '../../narrative/verdict-text.ts'
+import { findProtocolInfo } from '../../protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { formatText } from '../../text/format.ts'
 import type { Language } from '../../text/language.ts'
@@ -49,7 +51,7 @@ export function setupLines({ setup, outcome }: ComparisonRow, language: Language
 }
 
 export function gridCell(row: ComparisonRow, language: Language): GridCell {
-  const { outcome: cell, problem, runs, damaged, damage, undecided, blocked, setup } = row
+  const { outcome: cell, problem, runs, damaged, damage, undecided, setup } = row
   const say = (text: CatalogueText): string => formatText(text, language, { initial: 'upper' })
   const sentences = (...texts: (CatalogueText | null | undefined | false)[]): string =>
     joinSentences(
@@ -69,12 +71,12 @@ export function gridCell(row: ComparisonRow, language: Language): GridCell {
   const reason = sentences(
     cell?.unfit === null && cell.reason,
     ...(cell === null ? [] : otherCourses(cell)),
-    blocks(row) && textFor('comparison.table.inDoubt', { count: blocked!.runs }),
+    cell !== null && cell.inDoubt > 0 && textFor('comparison.table.inDoubt', { count: cell.inDoubt }),
     undecided > 0 && textFor('comparison.table.undecided', { count: undecided }),
     ...(setup?.notes ?? []),
   )
   if (damage !== null) {
-    const what = textFor(`comparison.dot.${damage.kind}`)
+    const what = damageText(row)
     return {
       lead: say(textFor('comparison.table.damaged', { what, count: damaged, runs })),
       tone: 'bad',
@@ -88,6 +90,17 @@ export function gridCell(row: ComparisonRow, language: Language): GridCell {
     figure: figure === null ? '' : formatText(figure, language),
     reason,
   }
+}
+
+/** `lost writes`, `Atomicity violated`. Each damaged run has violated one of the named checks. */
+function damageText({ damage, violated, setup }: ComparisonRow): CatalogueText {
+  const { kind, checks } = damage!
+  if (kind !== 'checks' || violated.length === 0) return textFor(`comparison.dot.${kind}`)
+  const info = setup ? findProtocolInfo({ protocol: setup.protocol }) : null
+  const names = (checks.length > 0 ? checks.slice(0, 1) : violated)
+    .map((check) => checkName(check, info))
+    .reduce((first, second) => textFor('comparison.or', { first, second }))
+  return textFor('comparison.table.violated', { names })
 }
 
 function toneOf({ outcome: cell }: ComparisonRow): Tone {
@@ -107,7 +120,7 @@ export function gridCellMarkup(
   const hasScale = row === first || row.curves?.endUs !== first?.curves?.endUs
   const { lead, tone, figure, reason } = gridCell(row, language)
   const curves = lead === '' ? null : row.curves
-  const damage = row.damage && formatText(textFor(`comparison.dot.${row.damage.kind}`), language)
+  const damage = row.damage && formatText(damageText(row), language)
   return element(
     'div',
     { class: 'fault-cell' },

@@ -3,6 +3,7 @@
 import { groups } from 'd3-array'
 import { computed } from 'vue'
 import type { CampaignState, Setting } from '../../../../contract/campaign.ts'
+import { waitsForRepair } from '../../../../core/comparison/outcome.ts'
 import { rowLabel, settingTitle } from '../../../../core/comparison/setting-label.ts'
 import { shownInterval } from '../../../../core/measure/campaign-tables.ts'
 import { campaignMetrics, type CampaignMeasure } from '../../../../core/measure/metric-keys.ts'
@@ -27,12 +28,19 @@ const axis = computed(() =>
   varied.value.find(({ values }) => values.every((value) => typeof value === 'number')),
 )
 const setting = computed(() => settingTitle(state.plan.experiment, axis.value!.path, currentLanguage.value))
+const charted = computed(() =>
+  state.result.cells.map((cell, i) =>
+    waitsForRepair(state.comparison.rows[i]?.outcome ?? null)
+      ? { ...cell, measures: { ...cell.measures, lostMs: null } }
+      : cell,
+  ),
+)
 const series = computed(() => {
   const isOther = ({ path }: Setting): boolean =>
     varied.value.some((one) => one !== axis.value && one.path === path)
   const nameOf = (settings: readonly Setting[]): string =>
     rowLabel(state.plan.experiment, settings.filter(isOther), currentLanguage.value).change
-  return groups(state.result.cells, ({ settings }) => nameOf(settings)).map(([name, cells], index) => ({
+  return groups(charted.value, ({ settings }) => nameOf(settings)).map(([name, cells], index) => ({
     name,
     cells,
     style: {
@@ -43,7 +51,7 @@ const series = computed(() => {
   }))
 })
 const measures = computed(() =>
-  sweptMeasures.filter((name) => state.result.cells.some((cell) => cell.measures[name] !== null)),
+  sweptMeasures.filter((name) => charted.value.some((cell) => cell.measures[name] !== null)),
 )
 </script>
 
