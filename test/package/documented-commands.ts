@@ -32,7 +32,7 @@ import {
 } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
-import { zipSync } from 'fflate'
+import { gunzipSync, zipSync } from 'fflate'
 import { commandsOf, helpGroups } from '../../src/cli/command-help.ts'
 import type * as CommandLine from '../../src/cli/command-line.ts'
 import { rootFolder } from '../../src/platform/node/shipped.ts'
@@ -57,8 +57,10 @@ export const pages = [
   }))
   .filter(({ versions }) => versions.some((markdown) => stepsOf(markdown).length > 0))
 
-/** A submission from release 0.2.0 that earns all 5 points of the `leader-dies` lab. */
-export const submission = readFileSync(join(releasedFixtures, '28ac5f2d/hand-ins/leader-dies.handin'))
+/** A submission from release 0.10.0 that earns 6 of the 7 points of the `leader-dies` lab. */
+export const submission = gunzipSync(
+  readFileSync(join(releasedFixtures, '25fd7eaf/hand-ins/leader-dies.handin.gz')),
+)
 
 /**
  * Returns the examples in each command's help, in the order of the overview. Later examples use the files of earlier

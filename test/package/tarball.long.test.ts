@@ -114,7 +114,7 @@ describe.skipIf(process.platform === 'win32')('The installed tarball', () => {
   test.runIf(isSoak)('grades a zip archive', async () => {
     save('class.zip', zipSync({ 'student-1/lab.handin': submission }))
     expect(JSON.parse(await shell('faultline labs grade class.zip --json'))).toMatchObject({
-      grades: [{ student: 'student-1', points: 5 }],
+      grades: [{ student: 'Student A', points: 6 }],
     })
   })
 

@@ -6,7 +6,7 @@ export const lessons: Lessons = {
   'paxos-duel': [
     'preemptions',
     count.noteCount('preempted'),
-    /rival proposers keep interrupting each other.* preempted each other # times/,
+    /Rival proposers preempted \d+ ballots.* preempted each other # times/,
   ],
   'paxos-minority-crash': [
     'quorumLostMs',

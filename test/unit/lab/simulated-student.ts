@@ -12,6 +12,7 @@ import type { Intervention, InterventionAction } from '../../../src/core/model/i
 import type { Operation } from '../../../src/core/model/operation.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
+import { inferredRows } from '../../../src/host/recording/inferred-rows.ts'
 import { measureRun } from '../../../src/host/recording/remeasure.ts'
 
 export class SimulatedStudent {
@@ -72,7 +73,9 @@ export class SimulatedStudent {
 
   advice(running = this.#running()): Advice {
     // Of the measures, the advice reads only whether the workload has reads that can be stale.
-    const run = { experiment: this.#experiment(), verdicts: [], measures: { consistency: { staleReads: 0 } } }
+    const experiment = this.#experiment()
+    const moveRows = inferredRows({ experiment, events: this.#events })
+    const run = { experiment, moveRows, verdicts: [], measures: { consistency: { staleReads: 0 } } }
     const runData = this.#soFar.runData(run as never, (seq) => this.#events.slice(seq))
     return adviceFor(this.#step, runData, running)!
   }

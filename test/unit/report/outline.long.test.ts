@@ -153,8 +153,8 @@ test('a report whose “Why?” explains damaged data also says why clients were
   }
   const damaged = { ...change, mutant: 'answers-reads-locally' }
   expect(bodyOf(savedRun(await sampleRun(damaged)).file)).toMatch(/Why not served\? \| Some clients /)
-  // Without the profile of the waits, the reason is unknown.
-  expect(bodyOf(await fileOf(damaged))).not.toContain('Why not served?')
+  // The clients' nodes are recorded, so this needs no profile of the waits.
+  expect(bodyOf(await fileOf(damaged))).toMatch(/Why not served\? \| Some clients /)
   expect(bodyOf(await fileOf(change))).not.toContain('Why not served?')
 })
 
