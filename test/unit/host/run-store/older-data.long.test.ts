@@ -16,7 +16,7 @@ test('a data folder of the first release is read, with its complete and interrup
   cpSync(firstReleaseFolder, folder, { recursive: true })
   const host = await createHost({ dataFolder: folder, shell: 'browser' })
   expect(await host.api['runs.list']()).toMatchObject([
-    { id: 'interrupted', name: 'Interrupted', answer: 'ok' },
+    { id: 'interrupted', name: 'Interrupted', answer: 'unknown' },
     { id: 'whole', name: 'Older', operationCount: 15 },
   ])
   expect(await host.api['runs.unreadable']()).toEqual([])
