@@ -11,6 +11,7 @@ const prefix = 'virtual:messages/'
 const laterBundles: { readonly [name: string]: readonly string[] } = {
   'code-board': ['codeBoard'],
   explanations: ['setting', 'role', 'moment'],
+  grades: ['grades'],
   'lab-steps': ['advice', 'goals', 'happened', 'labStep', 'labReport', 'onCall'],
   nodes: [
     'says',

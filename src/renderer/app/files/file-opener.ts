@@ -18,6 +18,7 @@ import { useNavigation } from '../../stores/ui/navigation.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { kindOf, type FileKind } from './file-kind.ts'
 import { useCampaigns } from '../../stores/library/campaigns.ts'
+import '../../kit/text/grade-words.ts'
 
 /** Opens the files that are dropped, chosen in the menu or named on the command line, each on its own screen. */
 export const useFileOpener = defineStore('file-opener', () => {

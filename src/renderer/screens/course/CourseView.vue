@@ -12,6 +12,7 @@ import Icon from '../../kit/Icon.vue'
 import LabTile from './LabTile.vue'
 import ProgressBackup from './ProgressBackup.vue'
 import { usePlace } from '../../stores/ui/place.ts'
+import '../../kit/text/grade-words.ts'
 
 /** The course overview: the core path, and then one row per subject. All labs can be opened at any time. */
 const labs = useLabs()

@@ -25,6 +25,7 @@ import type { ChosenFile } from '../../../kit/files/file-dialog.ts'
 import { sendParts } from '../../../stores/library/send-file.ts'
 import { useSettings } from '../../../stores/ui/settings.ts'
 import { findSubmissions } from './chosen-submissions.ts'
+import '../../../kit/text/grade-words.ts'
 
 interface GradingChoices {
   readonly seeds?: SeedRange | undefined

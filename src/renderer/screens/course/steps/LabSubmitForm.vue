@@ -15,6 +15,7 @@ import { useSaveFile } from '../../../stores/ui/use-save-file.ts'
 import { draftFormats, useSaveReport, type DraftFormat } from '../../../stores/ui/use-save-report.ts'
 import './messages.ts'
 import { goToStepKey } from './step-state.ts'
+import '../../../kit/text/grade-words.ts'
 
 /** Saves the learner's work as a submission file, or as a lab report. */
 const { lab } = defineProps<{ lab: Lab }>()
