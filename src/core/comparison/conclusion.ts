@@ -83,7 +83,8 @@ const findingRules: readonly StatementRule[] = [
     example: [{ lostMs: 900 }, 'With Raft, the time lost is 900 ms instead of 0 ms.'],
   },
   {
-    say: (w) => (w.active.length === 1 ? onlyRow(w) : []),
+    // These sentences name no row, so beside a row without runs they would seem to be about both.
+    say: (w) => (w.active.length === 1 && w.comparison.rows.length === 1 ? onlyRow(w) : []),
     example: [{ alone: true }, 'The data was safe in all 20 runs. Availability is 100.0 %.'],
   },
   {

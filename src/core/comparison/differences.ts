@@ -196,7 +196,7 @@ function haveComparableCost(a: Row, b: Row): boolean {
 
 /** A row that waits for the repair loses what its fault lasts, and a slower system gets a longer fault. */
 function isOwnLoss({ outcome: worse }: Row, { outcome: better }: Row): boolean {
-  return !isLasting(worse) || !isLasting(better) || (worse!.outcome === 'down' && better!.outcome !== 'down')
+  return !isLasting(worse) || !isLasting(better)
 }
 
 function mostlyStops({ runs }: Row): boolean {

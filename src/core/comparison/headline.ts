@@ -21,7 +21,12 @@ export function headlineOf(w: RowWording): Sentence[] {
     'headline.unfit',
   )
   const byOutcome = outcomeSentences(w)
-  if (w.active.length === 1) return [...onlyRow(w), ...unfit, ...byOutcome]
+  if (w.active.length === 1) {
+    const named = [...unfit, ...byOutcome]
+    if (rows.length === 1) return [...onlyRow(w), ...named]
+    const harm = w.where(({ damaged }) => damaged > 0)
+    return [...w.about(harm, 'damaged.rows', { what: w.words('damage.any') }, 'bad'), ...named]
+  }
   if (ranked.length < 2) return unfit.length > 0 ? [...byOutcome, ...unfit] : w.say('headline.unranked')
   // Damage and blocking need a fault at the wrong moment, so they are counted, and need no test.
   const damage = damageSentence(w)

@@ -1,6 +1,6 @@
 /** Words the outcome of a cell. */
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
-import { courses, isLasting, shadeOf, type CellOutcome } from './outcome.ts'
+import { courses, hasNoEffect, isLasting, shadeOf, type CellOutcome } from './outcome.ts'
 
 const secondsOf = (ms: number): string => (ms / 1000).toFixed(1)
 
@@ -8,9 +8,9 @@ const secondsOf = (ms: number): string => (ms / 1000).toFixed(1)
 export function outcomeText(cell: CellOutcome): CatalogueText {
   const { outcome, lostMs, shortMs, hasFault, unfit } = cell
   if (unfit !== null) return textFor('comparison.table.outcome.unfit')
-  if (outcome === 'none')
+  if (hasNoEffect(cell))
     return textFor(hasFault ? 'comparison.table.outcome.none' : 'comparison.table.outcome.calm')
-  if (outcome === 'recovers')
+  if (!isLasting(cell))
     return textFor('comparison.table.outcome.recovers', { seconds: secondsOf(lostMs.mean) })
   return shortMs === null
     ? textFor(`comparison.table.outcome.${shadeOf(cell)}`)

@@ -204,6 +204,11 @@ export function shadeOf({ outcome, failedShare, shortMs }: CellOutcome): Outcome
     : outcome
 }
 
+/** Most runs may be unharmed while the others lose too much for that. */
+export function hasNoEffect({ outcome, lostMs }: CellOutcome): boolean {
+  return outcome === 'none' && lostMs.mean < lostMsMin
+}
+
 /** The time that such a cell loses says how long its fault lasts, and nothing about the system. */
 export function waitsForRepair(cell: CellOutcome | null): boolean {
   return isLasting(cell) && cell!.shortMs === null

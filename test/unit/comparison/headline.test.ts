@@ -160,6 +160,19 @@ describe('The headline', () => {
     expect(sentencesOf(rows)).toEqual(expected)
   })
 
+  test('ranks no seconds of a row that is down and one that is partly down', () => {
+    const rows = [nodes(3, waiting(0)), nodes(5, () => ({ ...waiting(9)(), lostMs: 3100 }))]
+    expect(compareRows(rows).differences).toEqual([])
+  })
+
+  test('names the only row that has runs', () => {
+    const unfit = () => ({ availability: 0.3, outcome: { ...losing(0)().outcome, faultFree: 0.3 } })
+    const rows = [nodes(3, undefined, 0), nodes(5, unfit)]
+    expect(sentencesOf(rows)).toEqual(['With 5 nodes, service fails even without faults.'])
+    expect(conclusionOf(compareRows(rows), experiment, 'en').details.join()).not.toMatch(/was safe|Availab/)
+    expect(sentencesOf([rows[0]!, nodes(5, () => lost)])[0]).toMatch(/^With 5 nodes, .*damage/)
+  })
+
   test('has at most two short sentences, and ranks lost time as the means do', () => {
     for (let seed = 0; seed < 40; seed++) {
       const random = prng(seed, 'rows')

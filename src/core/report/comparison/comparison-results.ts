@@ -19,7 +19,7 @@ import { element, markupText, type Content, type Markup } from '../result/markup
 import { paragraphs, table, type Block } from '../sections.ts'
 import { pageWidth } from '../style.ts'
 import { serviceAxis, axisMarkup, layoutDots } from './dot-plot.ts'
-import { gridCell, gridCellMarkup, gridRows, setupLines, type GridRow } from './fault-grid.ts'
+import { gridCell, gridCellMarkup, gridRows, rowLines, type GridRow } from './fault-grid.ts'
 import { rowCurves, timeAxis, type TimeFrame } from './row-curves.ts'
 import {
   columnTitles,
@@ -100,7 +100,7 @@ function gridBlocks({ experiment, comparison, names }: ComparisonResults, langua
     const title = timeout && settingTitle({ ...experiment, protocol }, `config.${timeout.name}`, language)
     return [
       names[first]!.gloss,
-      ...setupLines(cells[first]!, language),
+      ...rowLines(comparison, first, language),
       say('comparison.table.clients', { clients: setup.clients, requests: requestsText(setup.workload) }),
       title ? say('text.setting', { title, value: say('text.milliseconds', { value: timeout.ms }) }) : '',
     ].filter(Boolean)

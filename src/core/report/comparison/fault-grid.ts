@@ -1,7 +1,7 @@
 /** The words and drawings of a table of rows and faults, for the app and for reports. */
 import { drawnRowsMax, type Comparison, type ComparisonRow } from '../../comparison/comparison.ts'
 import { joinSentences } from '../../comparison/conclusion.ts'
-import { isLasting } from '../../comparison/outcome.ts'
+import { hasNoEffect, isLasting } from '../../comparison/outcome.ts'
 import { otherCourses, outcomeFigure, outcomeText } from '../../comparison/outcome-text.ts'
 import { checkName } from '../../narrative/verdict-text.ts'
 import { findProtocolInfo } from '../../protocol/protocol-info-of.ts'
@@ -50,7 +50,24 @@ export function setupLines({ setup, outcome }: ComparisonRow, language: Language
   ].map((text) => formatText(text, language))
 }
 
-export function gridCell(row: ComparisonRow, language: Language): GridCell {
+/** Whether a note is in several cells of this cell's row, and in all that can be run. It is drawn under the row's name. */
+function isAboutRow({ rows, columns = [] }: Comparison, cell: number, note: CatalogueText): boolean {
+  const row = Math.max(...columns.map(({ cells }) => cells.indexOf(cell)))
+  const valid = columns.flatMap(({ cells }) => rows[cells[row]!] ?? []).filter(({ problem }) => !problem)
+  const text = JSON.stringify(note)
+  return valid.length > 1 && valid.every(({ setup }) => setup?.notes.some((n) => JSON.stringify(n) === text))
+}
+
+export function rowLines(table: Comparison, cell: number, language: Language): string[] {
+  const row = table.rows[cell]!
+  const notes = row.setup?.notes.filter((note) => isAboutRow(table, cell, note)) ?? []
+  return [
+    ...setupLines(row, language),
+    ...notes.map((note) => formatText(note, language, { initial: 'upper' })),
+  ]
+}
+
+export function gridCell(row: ComparisonRow, language: Language, notes = row.setup?.notes ?? []): GridCell {
   const { outcome: cell, problem, runs, damaged, damage, undecided, setup } = row
   const say = (text: CatalogueText): string => formatText(text, language, { initial: 'upper' })
   const sentences = (...texts: (CatalogueText | null | undefined | false)[]): string =>
@@ -69,11 +86,12 @@ export function gridCell(row: ComparisonRow, language: Language): GridCell {
   const outcome = cell === null ? textFor('comparison.cell.unmeasured') : outcomeText(cell)
   const figure = cell && outcomeFigure(cell)
   const reason = sentences(
-    cell?.unfit === null && cell.reason,
+    // An unharmed run does not explain what the others lost.
+    cell?.unfit === null && (cell.outcome !== 'none' || hasNoEffect(cell)) && cell.reason,
     ...(cell === null ? [] : otherCourses(cell)),
     cell !== null && cell.inDoubt > 0 && textFor('comparison.table.inDoubt', { count: cell.inDoubt }),
     undecided > 0 && textFor('comparison.table.undecided', { count: undecided }),
-    ...(setup?.notes ?? []),
+    ...notes,
   )
   if (damage !== null) {
     const what = damageText(row)
@@ -105,20 +123,22 @@ function damageText({ damage, violated, setup }: ComparisonRow): CatalogueText {
 
 function toneOf({ outcome: cell }: ComparisonRow): Tone {
   if (cell === null) return 'unknown'
-  return isLasting(cell) || cell.unfit !== null ? 'bad' : cell.outcome === 'none' ? 'good' : 'warning'
+  return isLasting(cell) || cell.unfit !== null ? 'bad' : hasNoEffect(cell) ? 'good' : 'warning'
 }
 
 /** The first cell states the length of its fault, and so does any whose run is longer or shorter. */
 export function gridCellMarkup(
-  { rows }: Comparison,
+  table: Comparison,
   cell: number,
   size: { readonly width: number; readonly height: number },
   language: Language,
 ): Markup {
+  const { rows } = table
   const row = rows[cell]!
   const first = rows.find(({ curves }) => curves !== null)
   const hasScale = row === first || row.curves?.endUs !== first?.curves?.endUs
-  const { lead, tone, figure, reason } = gridCell(row, language)
+  const notes = row.setup?.notes.filter((note) => !isAboutRow(table, cell, note))
+  const { lead, tone, figure, reason } = gridCell(row, language, notes)
   const curves = lead === '' ? null : row.curves
   const damage = row.damage && formatText(damageText(row), language)
   return element(

@@ -3,7 +3,7 @@
 import { computed, ref, useTemplateRef } from 'vue'
 import type { Comparison } from '../../../../core/comparison/comparison.ts'
 import { ownMoves } from '../../../../core/comparison/ready-faults.ts'
-import { gridCellMarkup, gridRows, setupLines } from '../../../../core/report/comparison/fault-grid.ts'
+import { gridCellMarkup, gridRows, rowLines } from '../../../../core/report/comparison/fault-grid.ts'
 import type { RowName } from '../../../../core/report/comparison/row-views.ts'
 import { MarkupView } from '../../../kit/drawing/markup-view.ts'
 import { useElementSize } from '../../../kit/element-size.ts'
@@ -88,7 +88,7 @@ function cellsOf(cells: readonly number[]): (number | undefined)[] {
       <div>
         <h3 class="row-name">{{ names[first]!.name }}</h3>
         <p
-          v-for="line in [names[first]!.gloss, ...setupLines(comparison!.rows[first]!, currentLanguage)]"
+          v-for="line in [names[first]!.gloss, ...rowLines(comparison!, first, currentLanguage)]"
           :key="line"
           class="row-gloss"
         >
