@@ -13,7 +13,7 @@ import { UserError } from './user-error.ts'
 const line = ' / '
 const block = '\n\n=======\n\n'
 
-/** What stands between two versions of each field, and the length that its guard allows. */
+/** The separator between two versions of each field, and the length that its guard allows. */
 const fields = {
   answer: { separator: block, lengthMax: freeTextLengthMax },
   source: { separator: block, lengthMax: 5 * sourceLengthMax },
@@ -78,7 +78,7 @@ export function fits(field: TextField, text: string): boolean {
   return text.length <= fields[field].lengthMax
 }
 
-/** What a field shows once `sent` was stored as `stored`, if the user has meanwhile made it `typed`. */
+/** A field's text once `sent` was stored as `stored`, if the user has meanwhile made it `typed`. */
 export function shownText(field: TextField, sent: string, stored: string, typed: string): string {
   if (stored === sent) return typed
   if (typed === sent) return stored

@@ -27,7 +27,7 @@ const streamTable = {
   code: streamOf<CodeProgress>(),
   codeFile: streamOf<WatchedCode>(),
   storage: streamOf<StorageProblem>(),
-  /** What became of a file that another program has changed in the data folder. */
+  /** The fate of a file that another program has changed in the data folder. */
   fileProblem: streamOf<CatalogueText>(),
   /** The page's own client sends it. */
   connection: streamOf<'lost' | 'restored'>(),

@@ -29,7 +29,7 @@ export function loadLabRevisions(
   return [...folderLabs, ...loadLabs(terminal, language), ...earlierRevisions(defaultDataFolder(), files)]
 }
 
-/** What the teacher has decided in the app. A file that cannot be used is reported, and its points stay pending. */
+/** The teacher's decisions in the app. A file that cannot be used is reported, and its points stay pending. */
 export function loadTeacherDecisions(): StoredTeacherPoints {
   return new TeacherPointsStore(join(defaultDataFolder(), teacherPointsFileName)).read()
 }
