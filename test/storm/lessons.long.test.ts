@@ -47,7 +47,7 @@ const lessons: Record<string, readonly [string, RegExp, RegExp, RegExp?]> = {
   // In this and in `participant-crash`, reads of all balances wait with their locks, so the other transfers abort too.
   'decision-never-arrives': [
     'safe',
-    /^Not for 1\.\d s .* refused or aborted .*“locked”/,
+    /^Not for 1\.\d s\b.* refused or aborted .*“locked”/,
     /n2 needs the lock on a1 .* n2 has voted yes .*: messages to or from n1 were lost/,
   ],
   'bare-majority': ['safe', /^Yes/, /^3 of 5 nodes were still a quorum/, /leader changes/i],

@@ -74,7 +74,7 @@ export function worstPeriodOf(
   const period = periods.find((one) => longest !== undefined && touches(longest, one)) ?? costliest
   const within = [...account.losses, ...harms].filter((span) => touches(span, period))
   const span = within.length === 0 ? period : common(period, extentOf(within))
-  const stranded = strandedIn(span, account)
+  const stranded = strandedIn(span, account, outages)
   return {
     ...span,
     isOpen: span.untilUs === account.period.untilUs,
@@ -91,13 +91,15 @@ export function isMostlyOutage(
   return 3 * timeIn(outages, period) >= period.lostUs
 }
 
-function strandedIn(span: Span, account: ServiceAccount): WorstPeriod['stranded'] {
+/** An outage hits all clients alike, so only the losses beyond it can single some out. */
+function strandedIn(span: Span, account: ServiceAccount, outages: readonly Span[]): WorstPeriod['stranded'] {
   const { losses, asking, requests, deadlineUs } = account
   const within = losses.filter((loss) => overlapUs(loss, span) > 0 && !isOwnClient(loss.client))
   const us = lengthUs(longestOf(within) ?? { fromUs: 0, untilUs: 0 })
   const clients = new Set(within.flatMap((loss) => (2 * lengthUs(loss) >= us ? loss.client : [])))
+  const beyondUs = (loss: Span): number => overlapUs(loss, span) - timeIn(outages, common(span, loss))
   const lostUs = (isCounted: (client: ClientId) => boolean): number =>
-    within.reduce((sum, loss) => sum + (isCounted(loss.client) ? overlapUs(loss, span) : 0), 0)
+    within.reduce((sum, loss) => sum + (isCounted(loss.client) ? beyondUs(loss) : 0), 0)
   const otherCount = [...asking.keys()].filter(
     (client) => !isOwnClient(client) && !clients.has(client),
   ).length
@@ -106,7 +108,9 @@ function strandedIn(span: Span, account: ServiceAccount): WorstPeriod['stranded'
     lostUs((client) => !clients.has(client)),
   ]
   const standOut =
-    otherCount > 0 && ownUs >= strandedFactor * othersUs * Math.max(1, clients.size / otherCount)
+    otherCount > 0 &&
+    ownUs > timeIn(outages, span) &&
+    ownUs >= strandedFactor * othersUs * Math.max(1, clients.size / otherCount)
   // A few others may have lost little only because they did not ask.
   const isServed = (one: Request): boolean =>
     !clients.has(one.client) &&
