@@ -148,8 +148,7 @@ test('Add fault refuses a partition that is active, until it is healed', async (
 
 test('A partition divides the clients however it is made, and its bar says so', async ({ app }) => {
   const { user, leader } = await quietRaft(app)
-  await user.chooseFromNodeMenu(leader, 'faults.isolate')
-  await expect(app.getByTestId('chart')).toContainText(t('fault.clients.home', { name: '' }))
+  // The form's groups follow the leader, so it comes before any fault that could change that.
   await user.button('schedule.add').click()
   await user.field('faults.kind').selectOption('partition')
   await user.field('faults.shape').selectOption('groups')
@@ -163,6 +162,10 @@ test('A partition divides the clients however it is made, and its bar says so', 
   await user.button('faults.injectNow').click()
   await expect(app.getByTestId('chart')).toContainText(
     t('fault.clients.home', { name: `Partition isolating n1 and ${leader}` }),
+  )
+  await user.chooseFromNodeMenu('n1', 'faults.isolate')
+  await expect(app.getByTestId('chart')).toContainText(
+    new RegExp(t('fault.clients.home', { name: 'Partition isolating n1( \\(\\w+\\))?' })),
   )
   await user.button('schedule.add').click()
   await user.field('faults.shape').selectOption('halves')
