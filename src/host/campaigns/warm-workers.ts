@@ -1,4 +1,5 @@
-/** Keeps the threads of a finished campaign for the next one, because a new thread's first seeds are several times slower. */
+/** Keeps the threads of a finished campaign for the next one. */
+import { ThreadPool } from '../../platform/thread-pool.ts'
 import type { CampaignCalls } from './campaign.worker.ts'
 import { startWorker, type CampaignWorker } from './worker-pool.ts'
 
@@ -7,25 +8,20 @@ interface StoppableWorker extends CampaignWorker {
   readonly isStopped: () => boolean
 }
 
-/** Idle threads hold tens of megabytes each. */
 const idleMsMax = 300_000
 /** After a signal, a thread has this long to finish its calls. Most seeds take less, and the thread then stays warm. */
 const stopDelayMs = 200
 
 export class WarmWorkers {
-  readonly #idle: StoppableWorker[] = []
-  #timer: ReturnType<typeof setTimeout> | undefined
-
-  #takenCount = 0
+  readonly #pool = new ThreadPool(startStoppableWorker, idleMsMax)
 
   get hasThreads(): boolean {
-    return this.#idle.length + this.#takenCount > 0
+    return this.#pool.hasThreads
   }
 
   /** Like `startWorker`, but `terminate` keeps the thread if none of its calls failed or is still pending. */
   take(signal: AbortSignal | undefined): CampaignWorker {
-    const worker = this.#idle.pop() ?? startStoppableWorker()
-    this.#takenCount++
+    const worker = this.#pool.take()
     let unfinishedCount = 0
     let stopTimer: ReturnType<typeof setTimeout> | undefined
     const stopSoon = (): void => void (stopTimer = setTimeout(worker.stop, stopDelayMs))
@@ -36,22 +32,17 @@ export class WarmWorkers {
       unfinishedCount--
       return result
     }
-    const terminate = async (): Promise<void> => {
-      this.#takenCount--
+    const terminate = (): Promise<void> => {
       signal?.removeEventListener('abort', stopSoon)
       clearTimeout(stopTimer)
-      if (unfinishedCount > 0 || worker.isStopped()) return worker.terminate()
-      this.#idle.push(worker)
-      clearTimeout(this.#timer)
-      this.#timer = setTimeout(() => void this.close(), idleMsMax)
+      return this.#pool.release(worker, { isReusable: unfinishedCount === 0 && !worker.isStopped() })
     }
     return { call: call as CampaignWorker['call'], terminate }
   }
 
   /** Ends the idle threads. */
-  async close(): Promise<void> {
-    clearTimeout(this.#timer)
-    await Promise.all(this.#idle.splice(0).map(({ terminate }) => terminate()))
+  close(): Promise<void> {
+    return this.#pool.close()
   }
 }
 

@@ -5,6 +5,7 @@ import type { Lab } from '../../../core/lab/lab.ts'
 import type { SubmissionGrade } from '../../../core/lab/grading/submission.ts'
 import { textFor } from '../../../core/text/catalogue-text.ts'
 import { throwIfAborted } from '../../../platform/event-loop.ts'
+import { ThreadPool } from '../../../platform/thread-pool.ts'
 import { OverBudget } from '../../../platform/thread.ts'
 import { StalledError } from '../../../platform/watchdog.ts'
 import { createCaller, type Caller } from '../../../platform/worker-call.ts'
@@ -15,21 +16,19 @@ export type PoolGradingOptions = Pick<SubmissionOptions, 'seeds' | 'isRegrade' |
 
 interface Grader {
   readonly call: Caller<GraderCalls>
-  readonly end: () => Promise<void>
+  readonly terminate: () => Promise<void>
   onProgress: SubmissionOptions['onProgress']
 }
 
-/** A thread is several times slower until its code is compiled, so it waits this long for another submission. */
 const idleMsMax = 10_000
 
 export class GraderPool {
   readonly #size: number
-  readonly #idle: Grader[] = []
+  readonly #pool = new ThreadPool(startGrader, idleMsMax)
   /** The submissions that wait for a thread, oldest first. */
   readonly #waiting: (() => void)[] = []
   /** The number of submissions that are being graded or wait. */
   #count = 0
-  #timer: ReturnType<typeof setTimeout> | undefined
 
   constructor(size = coreCount) {
     this.#size = size
@@ -60,7 +59,6 @@ export class GraderPool {
 
   /** If its thread fails, the job is tried on another one before it is refused. */
   async #run<T>(signal: AbortSignal | undefined, job: (grader: Grader) => Promise<T>): Promise<T> {
-    clearTimeout(this.#timer)
     // Also without a wait, this lets the submissions that arrive together be counted before they share the cores.
     await new Promise<void>((start) => (++this.#count > this.#size ? this.#waiting.push(start) : start()))
     const attempt = (): Promise<T> => this.#attempt(signal, job)
@@ -72,46 +70,44 @@ export class GraderPool {
         : new UserError(textFor('grades.graderFailed', { reason: reasonOf(error) }))
     } finally {
       this.#waiting.shift()?.()
-      if (--this.#count === 0) this.#timer = setTimeout(() => void this.close(), idleMsMax)
+      this.#count--
     }
   }
 
   /** Ends the idle threads. */
-  async close(): Promise<void> {
-    clearTimeout(this.#timer)
-    await Promise.all(this.#idle.splice(0).map(({ end }) => end()))
+  close(): Promise<void> {
+    return this.#pool.close()
   }
 
   async #attempt<T>(signal: AbortSignal | undefined, job: (grader: Grader) => Promise<T>): Promise<T> {
     throwIfAborted(signal)
-    const grader = this.#idle.pop() ?? this.#start()
+    const grader = this.#pool.take()
+    let isReusable = true
     // The thread stops by itself, so that it removes its temporary files.
     const stop = (): void => void grader.call('stop').catch(() => undefined)
     signal?.addEventListener('abort', stop)
     try {
-      const result = await job(grader)
-      this.#idle.push(grader)
-      return result
+      return await job(grader)
     } catch (error) {
-      if (isRefusal(error)) this.#idle.push(grader)
-      else await grader.end()
+      isReusable = isRefusal(error)
       throw error
     } finally {
       signal?.removeEventListener('abort', stop)
+      await this.#pool.release(grader, { isReusable })
     }
   }
+}
 
-  #start(): Grader {
-    const thread = startThread('grader', import.meta.url)
-    const { call, abandon } = createCaller<GraderCalls>(thread)
-    const grader: Grader = { call, end: () => thread.end(), onProgress: undefined }
-    thread.on('message', (message) => {
-      const notification = message as GraderNotification
-      if (notification.kind === 'progress') grader.onProgress?.(notification.part)
-    })
-    thread.onFailure(abandon)
-    return grader
-  }
+function startGrader(): Grader {
+  const thread = startThread('grader', import.meta.url)
+  const { call, abandon } = createCaller<GraderCalls>(thread)
+  const grader: Grader = { call, terminate: () => thread.end(), onProgress: undefined }
+  thread.on('message', (message) => {
+    const notification = message as GraderNotification
+    if (notification.kind === 'progress') grader.onProgress?.(notification.part)
+  })
+  thread.onFailure(abandon)
+  return grader
 }
 
 /** Whether the error is the grader's own answer, which another attempt would repeat. */
