@@ -21,7 +21,7 @@ const downloadUrl = process.env.FAULTLINE_APP || null
 const buildFolder = `${version}-${Date.now().toString(36)}`
 
 /** Excludes the workers of live nodes, which the web edition does not have. */
-const workerEntries = globSync('src/{drivers/simulated,host/**,web}/*.worker.ts', { cwd: root })
+const workerEntries = globSync('src/{drivers/simulated,host/**,tools/*/host,web}/*.worker.ts', { cwd: root })
 
 const policyPlugin: Plugin = {
   name: 'policy',

@@ -43,7 +43,7 @@ export async function format(): Promise<number> {
 /** eslint takes the files of Vue, oxlint all others: side by side, for eslint keeps one processor busy and no more. */
 function runLinters(fix: readonly string[]): Promise<ChildResult>[] {
   return [
-    runTool('eslint', [...eslintConfig, ...fix, 'src/renderer']),
+    runTool('eslint', [...eslintConfig, ...fix, 'src/**/*.vue']),
     runTool('oxlint', [...oxlintConfig, ...fix, ...lintedFolders()]),
   ]
 }

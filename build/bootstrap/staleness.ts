@@ -11,6 +11,7 @@ const derivedSources = [
   'src/contract',
   'src/core',
   'src/host',
+  'src/tools',
   'resources/labs',
   'resources/locales',
   'resources/demonstrations',

@@ -1,5 +1,5 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync } from 'node:fs'
-import { join, normalize, sep } from 'node:path'
+import { existsSync, mkdirSync, readFileSync, renameSync } from 'node:fs'
+import { normalize } from 'node:path'
 import { announce, timeSince } from './announcement.ts'
 import { build, buildWebEdition, ensureBuilt } from './app-build.ts'
 import { isInterrupted, stopIfInterrupted } from './child.ts'
@@ -11,7 +11,7 @@ import { fromRoot, inScratch } from './repository.ts'
 import { measureSlowdown } from './slowness.ts'
 import { lint, types } from './source-checks.ts'
 import { addTallies, emptyTally, tallyOfReport, formatTally, type Tally, type VitestReport } from './tally.ts'
-import { testStages, tierFilter, type TestStage, type Tier } from './test-stages.ts'
+import { testStages, testFilesOf, tierFilter, type TestStage, type Tier } from './test-stages.ts'
 import { runTool } from './tool.ts'
 
 interface Request {
@@ -119,7 +119,7 @@ function isIdle(
 ): boolean {
   if (kind === 'check' || !requested.includes(name) || runnerArgs.length > 0) return false
   if (kind === 'playwright') return tally.passed === 0
-  return !ranFiles.some((file) => folders.some((folder) => file.startsWith(fromRoot('test', folder) + sep)))
+  return !folders.flatMap(testFilesOf).some((file) => ranFiles.includes(fromRoot('test', file)))
 }
 
 async function executeStages(
@@ -218,12 +218,7 @@ function readAndSaveReport(
 }
 
 function hasTests(folder: string, tier: Tier): boolean {
-  const path = fromRoot('test', folder)
-  if (!existsSync(path)) return false
-  const isInTier = tierFilter(tier)
-  return readdirSync(path, { recursive: true, encoding: 'utf8' }).some(
-    (file) => /\.(test|spec)\.ts$/.test(file) && isInTier(join(folder, file)),
-  )
+  return testFilesOf(folder).some(tierFilter(tier))
 }
 
 function print(line: string): void {

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, globSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fromRoot } from './repository.ts'
 
@@ -8,7 +8,7 @@ export interface TestStage {
   readonly name: string
   readonly kind: 'check' | 'vitest' | 'playwright'
   readonly title: string
-  /** Below test/. */
+  /** Below test/, and below each tool's folder in test/tools/. */
   readonly folders?: readonly string[]
   /** Playwright's. */
   readonly config?: string
@@ -100,6 +100,11 @@ export const testStages: readonly TestStage[] = [
     needsBuild: true,
   },
 ]
+
+/** The test files of a stage's folder, as paths below test/. */
+export function testFilesOf(folder: string): string[] {
+  return globSync(`{${folder},tools/*/${folder}}/**/*.{test,spec}.ts`, { cwd: fromRoot('test') })
+}
 
 /**
  * Returns a predicate for the paths below test/ of the Vitest files that a command runs: `quick` for `npm test`, `long`

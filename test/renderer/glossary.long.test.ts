@@ -27,7 +27,7 @@ test('every term has a label and a definition, and its related presets exist', (
 })
 
 test('every tooltip term is in the glossary', () => {
-  const names = globSync('src/renderer/**/*.vue').flatMap((path) =>
+  const names = globSync('src/**/*.vue').flatMap((path) =>
     [...readFileSync(path, 'utf8').matchAll(/<Term\s[^>]*?(?<!:)name="(\w+)"/g)].map((match) => match[1]!),
   )
   expect(names).toContain('mutant')

@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 
-const sources = globSync('src/renderer/**/*.{vue,ts}').map((path) => ({
+const sources = globSync('src/{renderer,tools/*/renderer}/**/*.{vue,ts}').map((path) => ({
   path,
   text: readFileSync(path, 'utf8'),
 }))

@@ -1,5 +1,5 @@
 import ts from 'typescript'
-import type { SourceText } from './repository.ts'
+import { layerPath, type SourceText } from './repository.ts'
 import { lineCountOf, nodesOf, locationOf } from './syntax.ts'
 
 /** Outside the strict folders, one `any` is allowed per this many lines. */
@@ -9,7 +9,9 @@ const strictFolders = ['src/core/', 'src/contract/']
 
 /** Reports every `any` in core and contract, and those beyond the budget elsewhere. */
 export function anyOffences(files: readonly SourceText[]): string[] {
-  const strict = files.filter(({ path }) => strictFolders.some((folder) => path.startsWith(folder)))
+  const strict = files.filter(({ path }) =>
+    strictFolders.some((folder) => layerPath(path).startsWith(folder)),
+  )
   const others = files.filter((file) => !strict.includes(file))
   const found = others.flatMap(anyLocations)
   const budget = Math.floor(others.reduce((lines, file) => lines + lineCountOf(file), 0) / linesPerAny)

@@ -7,7 +7,7 @@ test('every file and folder is named after one noun, in kebab-case', () => {
 })
 
 test('all components are named the same way', () => {
-  expect(mixedNameOffences(pathsBelow('src/renderer'))).toEqual([])
+  expect(mixedNameOffences(pathsBelow('src'))).toEqual([])
 })
 
 test.each(['src/host/utils.ts', 'src/core/common', 'src/renderer/helpers.ts', 'src/core/model/types.ts'])(

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { purityOffences } from './purity-rule.ts'
-import { filesBelow } from './repository.ts'
+import { filesOfLayer } from './repository.ts'
 
 test('the core uses no clock, randomness or platform API', () => {
-  expect(purityOffences(filesBelow('src/core', '.ts'))).toEqual([])
+  expect(purityOffences(filesOfLayer('core', '.ts'))).toEqual([])
 })
 
 test.each([

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { queryOffences } from './query-rule.ts'
-import { filesBelow } from './repository.ts'
+import { filesOfLayer } from './repository.ts'
 
 const read = "apiClient().request('runs.list')"
 
 test('the renderer reads through queries', () => {
-  expect(queryOffences(filesBelow('src/renderer', '.ts', '.vue'))).toEqual([])
+  expect(queryOffences(filesOfLayer('renderer', '.ts', '.vue'))).toEqual([])
 })
 
 test.each([

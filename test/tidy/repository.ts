@@ -44,6 +44,16 @@ export function filesBelow(folder: string, ...endings: readonly string[]): Sourc
     .map(readFile)
 }
 
+/** The path that a tool's file would have in the lab, such as src/core/a.ts for src/tools/queue/core/a.ts. */
+export function layerPath(path: string): string {
+  return path.replace(/^src\/tools\/[^/]+\//, 'src/')
+}
+
+/** The files of a layer, such as `core`, in the lab and in the tools. */
+export function filesOfLayer(layer: string, ...endings: readonly string[]): SourceText[] {
+  return filesBelow('src', ...endings).filter(({ path }) => layerPath(path).startsWith(`src/${layer}/`))
+}
+
 /** Returns the file in an array, or an empty array if it does not exist. */
 export function fileIfAny(path: string): SourceText[] {
   return exists(path) ? [readFile(path)] : []

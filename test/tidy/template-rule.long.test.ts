@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { filesBelow } from './repository.ts'
+import { filesOfLayer } from './repository.ts'
 import { templateOffences } from './template-rule.ts'
 
 test('no template contains hard-coded text', () => {
-  expect(templateOffences(filesBelow('src/renderer', '.vue'))).toEqual([])
+  expect(templateOffences(filesOfLayer('renderer', '.vue'))).toEqual([])
 })
 
 test.each([

@@ -5,7 +5,8 @@ import { testStages, tierFilter } from '../../build/bootstrap/test-stages.ts'
 test('the quick tier has a file of every folder but the three that are slow to start, and no test file is in another folder', () => {
   const folders = testStages.flatMap((stage) => (stage.kind === 'vitest' ? stage.folders : []))
   const files = globSync('**/*.test.ts', { cwd: new URL('..', import.meta.url) })
-  const foldersOf = (paths: string[]) => new Set(paths.map((path) => path.split(/[\\/]/)[0]))
+  const foldersOf = (paths: string[]) =>
+    new Set(paths.map((path) => path.replace(/^tools[\\/]\w+[\\/]/, '').split(/[\\/]/)[0]))
   expect(foldersOf(files.filter(tierFilter('quick')))).toEqual(
     new Set(folders.filter((folder) => !['alone', 'app', 'windows'].includes(folder))),
   )
