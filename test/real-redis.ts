@@ -1,6 +1,6 @@
 import { spawn, type ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
-import { reservePorts } from '../src/drivers/external/network/ports.ts'
+import { reservePorts } from '../src/tools/systems/drivers/network/ports.ts'
 
 /**
  * A private redis-server. Its port is outside the kernel's ephemeral range, so no other socket takes it while the

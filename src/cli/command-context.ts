@@ -6,7 +6,7 @@ import { faultBudgetKinds } from '../core/model/results/budget.ts'
 import { generatorVersions } from '../core/model/settings/generator.ts'
 import { languages, type Language } from '../core/text/language.ts'
 import { problemAt, textFor } from '../core/text/catalogue-text.ts'
-import type { CampaignQueue } from '../queue/queue.ts'
+import type { CampaignQueue } from '../tools/queue/redis/queue.ts'
 import { choiceOf, milliseconds } from './option-values.ts'
 import { warn } from './output/notice.ts'
 import type { Terminal } from './output/terminal.ts'
@@ -70,6 +70,6 @@ export async function connectQueue(
   terminal: Terminal,
   signal: AbortSignal | undefined,
 ): Promise<CampaignQueue> {
-  const { openQueue } = await import('../queue/queue.ts')
+  const { openQueue } = await import('../tools/queue/redis/queue.ts')
   return openQueue(address, (sentence) => warn(terminal, sentence, language), signal)
 }

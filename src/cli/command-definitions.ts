@@ -69,7 +69,7 @@ export function addSystemCommand({ program, terminal, signal, end }: CommandCont
     .option('--set <setting=value>', 'help.systemCheck.set', collect, [])
     .action(async (path: string, _: unknown, command: Command) => {
       const options = command.optsWithGlobals<{ readonly set: string[]; readonly language: Language }>()
-      const { systemCheckCommand } = await import('./systems/system-check-command.ts')
+      const { systemCheckCommand } = await import('../tools/systems/cli/system-check-command.ts')
       end(await systemCheckCommand({ path, ...options }, terminal, signal))
     })
 }

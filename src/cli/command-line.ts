@@ -48,16 +48,19 @@ const commandGroups: readonly CommandGroup[] = [
   [['campaign'], async () => (await import('./campaigns/campaign-command.ts')).addCampaignCommand],
   [
     ['campaign-worker'],
-    async () => (await import('./campaigns/campaign-worker-command.ts')).addCampaignWorkerCommand,
+    async () => (await import('../tools/queue/cli/campaign-worker-command.ts')).addCampaignWorkerCommand,
   ],
   [['storms', 'storm', 'detection'], () => addStormCommands],
   [['detectors'], () => addDetectorsCommand],
   [['theory'], async () => (await import('./campaigns/theory-command.ts')).addTheoryCommand],
   [['system'], () => addSystemCommand],
-  [['maelstrom'], async () => (await import('./systems/maelstrom-command.ts')).addMaelstromCommand],
+  [
+    ['maelstrom'],
+    async () => (await import('../tools/systems/cli/maelstrom-command.ts')).addMaelstromCommand,
+  ],
   [
     ['models', 'check', 'convert'],
-    async () => (await import('./histories/check-options.ts')).addHistoryCommands,
+    async () => (await import('../tools/histories/cli/check-options.ts')).addHistoryCommands,
   ],
   [['labs'], async () => (await import('./labs/labs-command.ts')).addLabsCommand],
 ]

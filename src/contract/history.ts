@@ -1,5 +1,5 @@
-import type { Mapping } from '../core/history/mapping/mapping.ts'
-import type { ReadingReport } from '../core/history/reading-report.ts'
+import type { Mapping } from '../tools/histories/core/history/mapping/mapping.ts'
+import type { ReadingReport } from '../tools/histories/core/history/reading-report.ts'
 import type { RecordedHistory, RecordedOperation } from '../core/history/recorded-history.ts'
 import type { CatalogueText } from '../core/text/catalogue-text.ts'
 import type { Localised } from './lab.ts'

@@ -15,7 +15,7 @@ export const assertProtocol: typeof Api.assertProtocol = async (protocol, option
   (await load(import('./protocol-test.ts'))).assertDefinition(protocol, options)
 
 export const checkHistory: typeof Api.checkHistory = async (history, options = {}) =>
-  (await load(import('./history-result.ts'))).historyResult(history, options)
+  (await load(import('../tools/histories/library/history-result.ts'))).historyResult(history, options)
 
 export const runExperiment: typeof Api.runExperiment = async (experiment) =>
   (await load(import('./experiment-result.ts'))).experimentResult(experiment)

@@ -12,7 +12,7 @@ import { Campaign, type CampaignOptions } from '../../src/host/campaigns/campaig
 import { WarmWorkers } from '../../src/host/campaigns/warm-workers.ts'
 import { readPresets } from '../../src/host/presets/presets.ts'
 import { validExperiment } from '../../src/host/experiments/experiment-text.ts'
-import { openQueue } from '../../src/queue/queue.ts'
+import { openQueue } from '../../src/tools/queue/redis/queue.ts'
 import { readyFaultIds } from '../../src/core/comparison/grid-rows.ts'
 import { cellsOf, type Cell } from '../../src/host/campaigns/cells.ts'
 import { seedArguments, seedResult } from '../../src/host/campaigns/seed-result.ts'

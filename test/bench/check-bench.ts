@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { engineFlags } from '../../build/launcher/engine-flags.mjs'
-import { annotatedLog, annotatedOptions } from '../unit/history/annotated-log.ts'
+import { annotatedLog, annotatedOptions } from '../tools/histories/unit/reading/annotated-log.ts'
 import { writeEdnFile } from './edn-file.ts'
 import { numberText, quantile, sortAscending, type Figure } from './figure.ts'
 

@@ -5,7 +5,7 @@ import { temporaryFolder } from '../../src/platform/node/folders.ts'
 import { resourcesFolder, rootFolder } from '../../src/platform/node/shipped.ts'
 import { cliProgram } from '../bundle.ts'
 import { bugs } from '../inputs/raft-store/adapter.mjs'
-import { ensureEngines, type Outcome as RunOutcome } from '../package/system-cases.ts'
+import { ensureEngines, type Outcome as RunOutcome } from '../tools/systems/package/system-cases.ts'
 import type { Figure } from './figure.ts'
 
 interface Outcome {

@@ -7,7 +7,7 @@ import type { MaelstromLaunch } from '../../src/contract/launch.ts'
 import {
   maelstromExperiment,
   type MaelstromOptions,
-} from '../../src/host/experiments/maelstrom-experiment.ts'
+} from '../../src/tools/systems/host/maelstrom-experiment.ts'
 import { runExperiment, saveAs } from '../../src/host/run/run-experiment.ts'
 import { temporaryFolder } from '../../src/platform/node/folders.ts'
 import { resourcesFolder } from '../../src/platform/node/shipped.ts'

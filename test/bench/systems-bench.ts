@@ -1,15 +1,20 @@
 import { join } from 'node:path'
 import { ensureEtcd } from '../../build/bootstrap/etcd-server.ts'
-import { LocalCluster } from '../../src/drivers/external/etcd/local-cluster.ts'
-import type { ProxyMethod } from '../../src/drivers/external/network/tcp-proxy.ts'
-import { runExternal } from '../../src/drivers/external/run-external.ts'
+import { LocalCluster } from '../../src/tools/systems/drivers/etcd/local-cluster.ts'
+import type { ProxyMethod } from '../../src/tools/systems/drivers/network/tcp-proxy.ts'
+import { runExternal } from '../../src/tools/systems/drivers/run-external.ts'
 import { validExperiment } from '../../src/host/experiments/experiment-text.ts'
-import { withSystem } from '../../src/host/experiments/system-experiment.ts'
+import { withSystem } from '../../src/tools/systems/host/system-experiment.ts'
 import { runExperiment, saveAs } from '../../src/host/run/run-experiment.ts'
 import { temporaryFolder } from '../../src/platform/node/folders.ts'
 import { resourcesFolder } from '../../src/platform/node/shipped.ts'
 import { installTarball } from '../package/installed-tarball.ts'
-import { ensureEngines, runnableCases, systemRunner, type Outcome } from '../package/system-cases.ts'
+import {
+  ensureEngines,
+  runnableCases,
+  systemRunner,
+  type Outcome,
+} from '../tools/systems/package/system-cases.ts'
 import { numberText, type Figure } from './figure.ts'
 import { heapBytes } from './maelstrom-bench.ts'
 import { ratioInTurns } from './ratio-in-turns.ts'

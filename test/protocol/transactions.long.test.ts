@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findModel } from '../../src/core/check/history/model-choice.ts'
+import { findModel } from '../../src/tools/histories/core/check/history/model-choice.ts'
 import { findUnsupportedOperation, checkRecordedHistory } from '../../src/core/check/history/check-history.ts'
 import { checkTrace } from '../../src/core/check/run/check-trace.ts'
 import type { Experiment } from '../../src/core/experiment/experiment.ts'
@@ -12,7 +12,7 @@ import type { TraceEvent } from '../../src/core/trace/event.ts'
 import { historyOf } from '../../src/core/trace/history.ts'
 import { validExperiment } from '../../src/host/experiments/experiment-text.ts'
 import { runStorm, stormSetup } from '../storm/storm.ts'
-import { parseHistory } from '../unit/history/read.ts'
+import { parseHistory } from '../tools/histories/unit/reading/read.ts'
 
 const served = protocols.flatMap(({ id, workloads }) =>
   workloads.filter(isTransactional).map((kind) => [id, kind] as const),

@@ -172,8 +172,8 @@ test.each([
   ['src/host/lab.ts', "import { openSqlite } from '../platform/node/sqlite.ts'"],
   ['src/core/model/clock.ts', "import { coreCount } from '#platform/threads.ts'"],
   ['src/host/lab.ts', "const page = await import('../renderer/main.ts')"],
-  ['src/cli/bar.ts', "import { openQueue } from '../queue/queue.ts'"],
-  ['src/server/index.ts', "const { openQueue } = await import('../queue/queue.ts')"],
+  ['src/tools/queue/cli/bar.ts', "import { openQueue } from '../redis/queue.ts'"],
+  ['src/server/index.ts', "const { openQueue } = await import('../tools/queue/redis/queue.ts')"],
   ['src/renderer/main.ts', "export { host } from '../host/host.ts'"],
   ['src/renderer/main.ts', "import { readFile } from 'node:fs'"],
   [
@@ -208,7 +208,7 @@ test.each([
     "import { raft } from '../raft/machine.ts'\nimport { Nested } from '../_parts/nested.ts'",
   ],
   ['src/contract/api.ts', "import type { Check } from '../core/check/check.ts'"],
-  ['src/cli/bar.ts', "const { openQueue } = await import('../queue/queue.ts')"],
+  ['src/tools/queue/cli/bar.ts', "const { openQueue } = await import('../redis/queue.ts')"],
   ['src/renderer/chart.ts', "import '@vueuse/core'\nimport { fold } from '../core/measure/fold.ts'"],
 ])('allows in %s: %s', (path, text) => {
   expect(importOffences([{ path, text }], importTable)).toEqual([])

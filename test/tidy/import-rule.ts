@@ -7,7 +7,7 @@ import {
   type ZoneRule,
 } from './import-table.ts'
 import { importsOf, type Import } from './imports.ts'
-import type { SourceText } from './repository.ts'
+import { layerPath, type SourceText } from './repository.ts'
 
 /** Reports every import that the table does not allow. */
 export function importOffences(
@@ -74,7 +74,8 @@ export function loadOffences(
   const isForbidden = (path: string): boolean =>
     Object.entries(loadable).some(
       ([prefix, allowed]) =>
-        path.startsWith(prefix) && !allowed.some((pattern) => pattern.test(path.slice(prefix.length))),
+        layerPath(path).startsWith(prefix) &&
+        !allowed.some((pattern) => pattern.test(layerPath(path).slice(prefix.length))),
     )
   const loads = new Map<string, string[]>(files.map(({ path }) => [path, []]))
   for (const { from, specifier, typesOnly } of files.flatMap(importsOf))
@@ -96,19 +97,24 @@ const platforms = ['node', 'web']
 
 /**
  * Returns the zone of a path, such as `core/base` for src/core/base/prng.ts or `host` for a file in src/host/. Returns
- * undefined outside src/.
+ * undefined outside src/. A tool's folders belong to the zones of the same names.
  */
 function zoneOf(path: string): string | undefined {
-  const [top, folder, subfolder] = path.split('/')
+  const [top, folder, subfolder] = layerPath(path).split('/')
   if (top !== 'src' || folder === undefined) return undefined
   if (folder === 'platform') return platforms.includes(subfolder ?? '') ? `platform/${subfolder}` : 'platform'
   if (/^src\/drivers\/live\/[^/]+\//.test(path)) return 'drivers/live/*'
   if (path.startsWith('src/drivers/code/')) return 'drivers/code'
-  if (path.startsWith('src/drivers/external/')) return 'drivers/external'
+  if (folder === 'drivers' && toolOf(path) !== undefined) return 'drivers/external'
   if (path === 'src/drivers/drivers.ts') return 'drivers/drivers.ts'
   // The files at the top of the renderer start the app.
   if (folder === 'renderer') return subfolder?.includes('.') ? 'renderer/app' : `renderer/${subfolder}`
   return folder === 'core' ? `core/${subfolder}` : folder
+}
+
+/** Returns the tool of a path, such as `queue` for src/tools/queue/redis/queue.ts. */
+function toolOf(path: string): string | undefined {
+  return /^src\/tools\/([^/]+)\//.exec(path)?.[1]
 }
 
 /** The folder of a file of the renderer; undefined for other files. */
@@ -184,7 +190,7 @@ function protocolOf(path: string): string | undefined {
 
 /** Returns the screen of a path, such as `runs` for src/renderer/screens/runs/RunsView.vue. */
 function screenOf(path: string): string | undefined {
-  return path.split('/')[3]
+  return toolOf(path) ?? path.split('/')[3]
 }
 
 function isInternal(specifier: string): boolean {

@@ -45,7 +45,6 @@ export const hostFolders = [
   'session',
   'campaigns',
   'theory',
-  'histories',
   'plays',
   'labs',
   'preview',
@@ -163,7 +162,7 @@ export const restrictedImports: Readonly<Record<string, readonly string[]>> = {
     'src/core/',
     'src/host/',
     'src/drivers/simulated/',
-    'src/drivers/external/',
+    'src/tools/systems/drivers/',
     'src/drivers/web-drivers.ts',
     // A run that began in the simulator keeps its keys.
     'src/drivers/live/node/node-thread.ts',
@@ -377,6 +376,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
     packages: ['@noble/hashes', '@sqlite.org/sqlite-wasm', 'base64-js', 'fflate', 'virtual:messages'],
   },
   drivers: { zones: [...core, 'contract', 'platform', 'drivers/code', 'drivers/live/*'] },
+  // A tool's driver.
   'drivers/external': {
     zones: [...core, 'contract', 'platform', 'drivers', 'drivers/code'],
     node: true,
@@ -403,7 +403,8 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
   },
   // The web edition loads the renderer by name only, without an import.
   web: { zones: ['core/text', 'core/model', 'contract', 'platform', 'platform/web', 'host'] },
-  queue: {
+  // The queue's connection.
+  redis: {
     zones: ['core/text', 'core/model', 'contract', 'platform', 'platform/node', 'host'],
     types: ['core/experiment'],
     node: true,
@@ -427,8 +428,8 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
       'platform/node',
       'host',
     ],
-    types: ['drivers', 'queue'],
-    dynamic: ['queue', 'server'],
+    types: ['drivers', 'redis'],
+    dynamic: ['redis', 'server'],
     node: true,
     packages: ['commander'],
   },

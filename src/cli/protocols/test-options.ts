@@ -6,7 +6,7 @@ import { pathExists } from '../../platform/node/files.ts'
 import { generatorOption, validateWorkers, type CommandContext } from '../command-context.ts'
 import type { InitCommand, SystemTemplate } from './init-command.ts'
 import { collect, numeric, seconds } from '../option-values.ts'
-import { addSystemTestOptions, systemTestOf } from '../systems/system-test-options.ts'
+import { addSystemTestOptions, systemTestOf } from '../../tools/systems/cli/system-test-options.ts'
 import type { TestCommand } from './test-command.ts'
 
 export function addTestCommands({ program, terminal, signal, end }: CommandContext): void {
@@ -29,7 +29,7 @@ export function addTestCommands({ program, terminal, signal, end }: CommandConte
     .action(async (file: string, flags: Omit<TestCommand, 'file'> & { seed?: Seeds }, command: Command) => {
       const ofSystem = systemTestOf(file, command)
       if (ofSystem !== null) {
-        const { systemTestCommand } = await import('../systems/system-test-command.ts')
+        const { systemTestCommand } = await import('../../tools/systems/cli/system-test-command.ts')
         return end(await systemTestCommand(ofSystem, terminal, signal))
       }
       const { seed, ...options } = flags

@@ -17,7 +17,7 @@ import { parseAxis } from '../../host/experiments/setting-text.ts'
 import { runLines } from '../../host/run-store/run-lines.ts'
 import { budgetLine, runResult } from '../../host/run-store/run-result.ts'
 import { readPresetsFor } from '../../host/presets/presets.ts'
-import { adaptToEndpoints, type EndpointOptions } from './etcd-endpoints.ts'
+import { adaptToEndpoints, type EndpointOptions } from '../../tools/systems/cli/etcd-endpoints.ts'
 import { exitCodes } from '../exit-code.ts'
 import { resolveExperiment, type Experiment, type ExperimentOverrides } from './experiment-source.ts'
 import { warnOfAmbiguousFile, warnOfIneffectiveSettings } from '../output/experiment-warning.ts'
@@ -25,7 +25,7 @@ import { warnOfDifferentRun } from '../output/link-warning.ts'
 import { reportSaved, warn, warnOfSkipped } from '../output/notice.ts'
 import { checkRunOutputPath } from '../output/out-file.ts'
 import { runAndSave } from '../inspect/saved-run.ts'
-import type { SystemOptions } from '../systems/system-source.ts'
+import type { SystemOptions } from '../../tools/systems/cli/system-source.ts'
 import { printJson, type Terminal } from '../output/terminal.ts'
 import { escapeLine } from '../output/visible-text.ts'
 
@@ -58,7 +58,7 @@ export async function runCommand(
   if (system !== undefined) {
     if (command.endpoints !== undefined || command.user !== undefined)
       throw new UserError(textFor('adapter.notWithEndpoints'))
-    const { systemRun, systemWarning } = await import('../systems/system-source.ts')
+    const { systemRun, systemWarning } = await import('../../tools/systems/cli/system-source.ts')
     const { experiment, launch } = await systemRun(system, command, signal)
     warnOfIneffectiveSettings(experiment, (command.set ?? []).map(parseAxis), command.language, terminal)
     const onEvent = (event: TraceEvent): void => {
@@ -67,7 +67,7 @@ export async function runCommand(
     }
     if (command.out !== undefined)
       return runAndPrint(experiment, { ...command, launch, onEvent }, terminal, signal)
-    const temporary = new (await import('./kept-run.ts')).TemporaryRun()
+    const temporary = new (await import('../../tools/systems/cli/kept-run.ts')).TemporaryRun()
     // A run that is aborted may still have a violation.
     const answers: string[] = []
     const onChecked = ({ record }: CheckedRun): void => void answers.push(runAnswer(record))

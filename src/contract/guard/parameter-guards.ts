@@ -18,7 +18,7 @@ import {
   text,
   wholeNumber,
 } from './field.ts'
-import { uploadChunkLengthMax } from './history-guard.ts'
+import { uploadChunkLengthMax } from '../../tools/histories/contract/history-guard.ts'
 
 export const language = choice(languages)
 export const nodeId = text(10, 1)

@@ -5,8 +5,8 @@ import { UserError } from '../../contract/user-error.ts'
 import type { LabAnswer } from '../../core/lab/grading/answers.ts'
 import { legalHistory, type HistoryStep } from '../../core/lab/lab.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
-import { openHistory } from '../histories/history-check.ts'
-import { serializeOperation } from '../histories/histories.ts'
+import { openHistory } from '../../tools/histories/host/history-check.ts'
+import { serializeOperation } from '../../tools/histories/host/histories.ts'
 
 /** The maximum number of operations shown. A history in a lab is short. */
 const operationsMax = 1_000

@@ -66,7 +66,7 @@ const absent = [
   ],
   // Only with an uploader or a renamed student, and in a run that fills the heap or elects a leader after its end.
   ...['uploaded by', 'uploader', 'drawnFor', 'endedEarlyAtSeconds'],
-  // Only with a real system, which test/runtime/cli/system.long.test.ts starts.
+  // Only with a real system, which test/tools/systems/runtime/cli/system.long.test.ts starts.
   ...['untested', 'saved', 'experimentFile', 'rounds'],
 ]
 

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { historyModels } from '../../../src/core/check/history/history-models.ts'
+import { historyModels } from '../../../src/tools/histories/core/check/history/history-models.ts'
 import type { Verdict } from '../../../src/core/model/verdict.ts'
 import { faultline } from '../../bundle.ts'
 import { usePooledThreads } from '../../pooled-threads.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { campaignLines } from '../../../src/cli/campaigns/campaign-lines.ts'
-import { batchResultGuard } from '../../../src/contract/guard/batch-guard.ts'
+import { batchResultGuard } from '../../../src/tools/queue/contract/batch-guard.ts'
 import { validateWith } from '../../../src/contract/guard/validate.ts'
 import { textbookCluster } from '../../../src/core/experiment/sandbox.ts'
 import { campaignComparison } from '../../../src/host/campaigns/campaign-comparison.ts'

@@ -3,7 +3,7 @@ import {
   findUnsupportedOperation,
   checkRecordedHistory,
 } from '../../../src/core/check/history/check-history.ts'
-import { kvModel } from '../../../src/core/check/linearizable/register/register-history.ts'
+import { kvModel } from '../../../src/tools/histories/core/check/linearizable/register/register-history.ts'
 import { generatedHistory } from '../../bench/generated-history.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 import type { RecordedHistory, RecordedOperation } from '../../../src/core/history/recorded-history.ts'

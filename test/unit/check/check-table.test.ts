@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { clientChecks } from '../../../src/core/check/run/check-names.ts'
-import { historyModels } from '../../../src/core/check/history/history-models.ts'
+import { historyModels } from '../../../src/tools/histories/core/check/history/history-models.ts'
 import { checkInfoOf, checksWhere } from '../../../src/core/model/results/check-table.ts'
 
 const modelChecks = new Set(historyModels.flatMap(({ checks }) => Object.keys(checks)))

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { checkRecordedHistory } from '../../../src/core/check/history/check-history.ts'
-import { findModel } from '../../../src/core/check/history/model-choice.ts'
+import { findModel } from '../../../src/tools/histories/core/check/history/model-choice.ts'
 import type { RecordedHistory } from '../../../src/core/history/recorded-history.ts'
 import { breadth } from '../../soak.ts'
 import { coarseHistories, isLinearizable, specifications } from './coarse-history.ts'

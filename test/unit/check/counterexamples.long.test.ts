@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { checkLog } from '../history/check-log.ts'
+import { checkLog } from '../../tools/histories/unit/reading/check-log.ts'
 
 const input = (name: string): string =>
   readFileSync(new URL(`../../inputs/counterexamples/${name}`, import.meta.url), 'utf8')

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { checkRecordedHistory } from '../../../src/core/check/history/check-history.ts'
-import { historyModels } from '../../../src/core/check/history/history-models.ts'
+import { historyModels } from '../../../src/tools/histories/core/check/history/history-models.ts'
 import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
 import { codeExperiment } from '../../../src/core/experiment/code-experiment.ts'
 import { withKinds } from '../../../src/host/recording/earlier-verdicts.ts'

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { checkRecordedHistory } from '../../../src/core/check/history/check-history.ts'
-import { findModel } from '../../../src/core/check/history/model-choice.ts'
+import { findModel } from '../../../src/tools/histories/core/check/history/model-choice.ts'
 import type { RecordedHistory } from '../../../src/core/history/recorded-history.ts'
-import { parseHistory } from '../history/read.ts'
+import { parseHistory } from '../../tools/histories/unit/reading/read.ts'
 
 function answer(history: RecordedHistory, model: string, check: string, level: string | null = null): string {
   return checkRecordedHistory(history, findModel(model)!, { checks: [check], level })[0]!.answer

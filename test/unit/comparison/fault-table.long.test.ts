@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { CampaignPlan } from '../../../src/contract/campaign.ts'
-import { batchResultGuard } from '../../../src/contract/guard/batch-guard.ts'
+import { batchResultGuard } from '../../../src/tools/queue/contract/batch-guard.ts'
 import { validateWith } from '../../../src/contract/guard/validate.ts'
 import type { Comparison } from '../../../src/core/comparison/comparison.ts'
 import { conclusionOf, conclusionText } from '../../../src/core/comparison/conclusion.ts'

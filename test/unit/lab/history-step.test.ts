@@ -3,7 +3,7 @@ import type { LabHistory } from '../../../src/contract/lab.ts'
 import type { HistoryStep } from '../../../src/core/lab/lab.ts'
 import type { Verdict } from '../../../src/core/model/verdict.ts'
 import { formatText } from '../../../src/core/text/format.ts'
-import * as historyCheck from '../../../src/host/histories/history-check.ts'
+import * as historyCheck from '../../../src/tools/histories/host/history-check.ts'
 import { historyProblem, isCorrectAnswer, withMarkedOperations } from '../../../src/host/labs/lab-history.ts'
 import { verdict } from './run-builder.ts'
 

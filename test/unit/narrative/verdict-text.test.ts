@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { checkNames } from '../../../src/core/check/run/check-names.ts'
-import { historyModels } from '../../../src/core/check/history/history-models.ts'
+import { historyModels } from '../../../src/tools/histories/core/check/history/history-models.ts'
 import { workloadIds } from '../../../src/core/model/operation.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
 import type { Language } from '../../../src/core/text/language.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readEdn } from '../../../src/core/history/formats/edn-reader.ts'
+import { readEdn } from '../../../src/tools/histories/core/history/formats/edn-reader.ts'
 import { ednTransfer, ednValue } from '../../../src/core/report/edn-value.ts'
 
 test('EDN writes account names the same way in transfers and in balances', () => {

@@ -1,7 +1,10 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { textFor } from '../../../src/core/text/catalogue-text.ts'
-import { historyReport, type HistoryReportInput } from '../../../src/core/report/history-report.ts'
+import {
+  historyReport,
+  type HistoryReportInput,
+} from '../../../src/tools/histories/core/report/history-report.ts'
 import { markdownLine, markdownParagraphs } from '../../../src/core/report/markdown-text.ts'
 import { renderedText } from '../cli/rendered-markdown.ts'
 

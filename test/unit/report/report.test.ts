@@ -3,7 +3,7 @@ import { renderReport } from '../../../src/core/report/report.ts'
 import { overallAnswer } from '../../../src/core/report/document.ts'
 import { sampleDocument } from './sample-document.ts'
 import { toRecordedHistory } from '../../../src/core/history/recorded-operation.ts'
-import { parseHistory } from '../history/read.ts'
+import { parseHistory } from '../../tools/histories/unit/reading/read.ts'
 
 const document = sampleDocument()
 

@@ -1,6 +1,6 @@
 /** The plan of one run of `test --system`. A *round* is a run of a fresh cluster, and an *episode* a few related faults. */
 
-/** Each has a script in core/experiment/real-system/episodes.ts, and a description in the catalogue under `episode.name.`. */
+/** Each has a script in the tool for real systems, and a description in the catalogue under `episode.name.`. */
 export const episodeNames = [
   'leader-isolated',
   'each-isolated',

@@ -70,7 +70,7 @@ export const screens: Readonly<Record<ScreenId, Screen>> = {
     hasLink: true,
   },
   analysis: {
-    component: lazyComponent(() => import('../../screens/histories/HistoriesView.vue')),
+    component: lazyComponent(() => import('../../../tools/histories/renderer/screens/HistoriesView.vue')),
     title: 'app.analysis',
     bar: 'results',
     help: 'histories',

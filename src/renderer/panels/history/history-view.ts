@@ -9,7 +9,7 @@ import { keysOf } from './operation-keys.ts'
 import { createTimeAxis } from '../../kit/drawing/time-axis.ts'
 import { windowAround, paddedWindow, minSpan, scrollToInclude } from './time-window.ts'
 import { sortByAnswer } from '../../kit/verdict-state.ts'
-import { useAnalysis } from '../../stores/library/analysis.ts'
+import { useAnalysis } from '../../../tools/histories/renderer/stores/analysis.ts'
 
 /** The parts of a history that its timeline reads. */
 export interface HistoryContent extends Readonly<

@@ -1,6 +1,6 @@
 /** The history that the timeline components draw: that of the Analysis screen, unless an ancestor provides another. */
 import { inject, provide, reactive, type InjectionKey } from 'vue'
-import { useAnalysis } from '../../stores/library/analysis.ts'
+import { useAnalysis } from '../../../tools/histories/renderer/stores/analysis.ts'
 import { createHistoryView, useHistoryView, type HistoryContent } from './history-view.ts'
 
 type HistoryView = ReturnType<typeof reactive<ReturnType<typeof createHistoryView>>>

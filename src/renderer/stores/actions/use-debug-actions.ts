@@ -2,7 +2,7 @@
 import { computed, type ComputedRef } from 'vue'
 import { injectedBugOf } from '../../../core/model/intervention.ts'
 import { t } from '../../kit/text/text.ts'
-import { useAnalysis } from '../library/analysis.ts'
+import { useAnalysis } from '../../../tools/histories/renderer/stores/analysis.ts'
 import { useRuns } from '../library/runs.ts'
 import { useRunName } from '../run/run-name.ts'
 import { useSelection } from '../run/selection.ts'

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { checkRecordedHistory } from '../../../../src/core/check/history/check-history.ts'
-import { findModel } from '../../../../src/core/check/history/model-choice.ts'
-import { parseHistory } from '../../history/read.ts'
+import { findModel } from '../../../../src/tools/histories/core/check/history/model-choice.ts'
+import { parseHistory } from '../../../tools/histories/unit/reading/read.ts'
 import { conformanceFiles, conformanceFolder } from './conformance-history.ts'
 
 /**

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { checkRecordedHistory } from '../../../../src/core/check/history/check-history.ts'
-import { findModel } from '../../../../src/core/check/history/model-choice.ts'
-import { withStandardNames } from '../../../../src/core/history/mapping/standard-names.ts'
-import { parseHistory } from '../../history/read.ts'
-import { jsonLinesOf, registerLog } from '../../history/register-log.ts'
+import { findModel } from '../../../../src/tools/histories/core/check/history/model-choice.ts'
+import { withStandardNames } from '../../../../src/tools/histories/core/history/mapping/standard-names.ts'
+import { parseHistory } from '../../../tools/histories/unit/reading/read.ts'
+import { jsonLinesOf, registerLog } from '../../../tools/histories/unit/reading/register-log.ts'
 
 /** Few values, compare-and-set and timeouts on one register, as in Jepsen's usual test: the search cannot exhaust it. */
 const workload = { count: 2000, keys: 1, clients: 10, values: 5, cas: 0.5, unknown: 0.05, isStale: true }

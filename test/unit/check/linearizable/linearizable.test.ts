@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { CheckBudget } from '../../../../src/core/check/check-budget.ts'
-import { historyModels } from '../../../../src/core/check/history/history-models.ts'
+import { historyModels } from '../../../../src/tools/histories/core/check/history/history-models.ts'
 import { checkRecordedHistory } from '../../../../src/core/check/history/check-history.ts'
 import { checkLinearizable } from '../../../../src/core/check/linearizable/linearizable.ts'
 import { linearizationPoints } from '../../../../src/core/check/linearizable/linearization-points.ts'
 import type { Verdict } from '../../../../src/core/model/verdict.ts'
 import { formatText } from '../../../../src/core/text/format.ts'
 import { english, HistoryScript } from '../history-script.ts'
-import { HistoryBuilder } from '../objects/history-builder.ts'
+import { HistoryBuilder } from '../workload/history-builder.ts'
 
 function verdictOf(script: HistoryScript, object: 'register' | 'set' = 'register', steps = 100_000): Verdict {
   return checkLinearizable(script.history(), { object, budget: new CheckBudget(steps) })

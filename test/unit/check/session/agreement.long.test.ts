@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { kvModel } from '../../../../src/core/check/linearizable/register/register-history.ts'
+import { kvModel } from '../../../../src/tools/histories/core/check/linearizable/register/register-history.ts'
 import { checkRecordedHistory } from '../../../../src/core/check/history/check-history.ts'
 import type { RecordedHistory } from '../../../../src/core/history/recorded-history.ts'
 import { satisfiesLevel as holdsIsolation } from '../isolation/brute-force.ts'

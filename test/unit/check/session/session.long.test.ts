@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { checkRecordedHistory } from '../../../../src/core/check/history/check-history.ts'
-import { kvModel, registerModel } from '../../../../src/core/check/linearizable/register/register-history.ts'
+import {
+  kvModel,
+  registerModel,
+} from '../../../../src/tools/histories/core/check/linearizable/register/register-history.ts'
 import type { CatalogueText } from '../../../../src/core/text/catalogue-text.ts'
 import type { Verdict } from '../../../../src/core/model/verdict.ts'
 import { formatText } from '../../../../src/core/text/format.ts'

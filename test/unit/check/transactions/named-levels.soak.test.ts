@@ -6,7 +6,7 @@ import {
   rwRegisterModel,
 } from '../../../../src/core/check/transactions/transaction-models.ts'
 import type { RecordedHistory } from '../../../../src/core/history/recorded-history.ts'
-import { checkLog } from '../../history/check-log.ts'
+import { checkLog } from '../../../tools/histories/unit/reading/check-log.ts'
 import { breadth } from '../../../soak.ts'
 import { english } from '../history-script.ts'
 import { transactionHistory } from './transaction-history.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Json } from '../../../../src/core/base/json.ts'
-import { HistoryBuilder } from '../objects/history-builder.ts'
+import { HistoryBuilder } from './history-builder.ts'
 import { runCheck, formatVerdict } from './run-check.ts'
 
 /** Builds a sequential history of sends and polls of topic `t`. */

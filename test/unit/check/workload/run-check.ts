@@ -1,4 +1,4 @@
-import { historyModels } from '../../../../src/core/check/history/history-models.ts'
+import { historyModels } from '../../../../src/tools/histories/core/check/history/history-models.ts'
 import {
   findUnsupportedOperation,
   checkRecordedHistory,

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { RecordedHistory } from '../../../../src/core/history/recorded-history.ts'
-import { HistoryBuilder } from '../objects/history-builder.ts'
+import { HistoryBuilder } from './history-builder.ts'
 import { runCheck, formatVerdict } from './run-check.ts'
 
 const checkSet = (script: HistoryBuilder, check = 'set'): string =>

@@ -11,7 +11,7 @@ import { expectLesson, lessons } from './preset-lessons.ts'
 
 const errors: string[] = []
 const presets = readPresets((message) => errors.push(message))
-/** Presets for external systems are run in test/runtime/external/etcd.long.test.ts. */
+/** Presets for external systems are run in test/tools/systems/runtime/etcd.long.test.ts. */
 const simulable = presets.filter(({ experiment }) => experiment.driver !== 'external')
 const simulatePreset = (id: string, options?: RunOptions): ReturnType<typeof runExperiment> =>
   runExperiment({ ...presets.find((preset) => preset.id === id)!.experiment, driver: 'simulated' }, options)

@@ -5,7 +5,7 @@ import { externalInfos } from '../../../../core/protocol/_external/external-info
 import { systemProtocol } from '../../../../core/protocol/_external/system-manifest.ts'
 import { t } from '../../../kit/text/text.ts'
 import { useCodeFiles } from '../../../stores/actions/use-code-files.ts'
-import { useAdapter } from '../../../stores/experiment/adapter.ts'
+import { useAdapter } from '../../../../tools/systems/renderer/stores/adapter.ts'
 import { useProtocolChoices } from '../../../stores/experiment/use-protocol-choices.ts'
 import { useEditor } from '../../../stores/run/editor.ts'
 import { useNotices } from '../../../stores/ui/notices.ts'
