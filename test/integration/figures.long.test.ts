@@ -34,7 +34,7 @@ test('a report states the setup, and the setting that switches a check off', asy
     expect.objectContaining({ check: 'PB2', answer: 'ok', applies: false }),
   )
   const { out } = await faultline('report', path, '--format', 'md')
-  expect(out).toMatch(/Switched off by mode = asynchronous: .*Failover Durability \(PB2\)/)
+  expect(out).toMatch(/Switched off by mode = asynchronous: .*Failover Durability/)
   expect(out).toMatch(/\| 30\sms delay /)
   expect(out).toMatch(/\| System \|.*asynchronous/i)
 })

@@ -20,7 +20,7 @@ import { describesState, isTrouble } from './heading-events.ts'
 import { commaList, nameList } from './name-list.ts'
 import { narrate } from './narration.ts'
 import type { RuleSwitch } from './rule-switches.ts'
-import { checkTitle, plainViolation } from './verdict-text.ts'
+import { checkName, plainViolation } from './verdict-text.ts'
 
 /** The cluster at the playhead. */
 export interface Playhead {
@@ -178,7 +178,7 @@ export function violationAt(
       ? textFor('heading.early', explanation.values)
       : (plainViolation(found) ??
         textFor('story.violated.at', {
-          name: checkTitle(check, info),
+          name: checkName(check, info),
           seconds: (atUs / 1_000_000).toFixed(3),
         }))
   return { atUs, text, explanation }

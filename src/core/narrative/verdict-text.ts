@@ -10,20 +10,17 @@ import { hasMessage } from '../text/catalogue.ts'
 type CheckProtocol = Pick<ProtocolInfo, 'id' | 'names'> | null
 
 interface Property {
-  readonly title: CatalogueText
   readonly name: CatalogueText
   readonly holds: CatalogueText
   readonly fails: CatalogueText
 }
 
-/** "Election Safety (R1)". A check without wording, such as one of a user's model, is named by its id. */
+/**
+ * "Election Safety". Its id, R1, would be taken for rule 1 of the protocol. Only a check without wording, such as one of a
+ * user's model, is named by its id.
+ */
 export function checkName(check: string, protocolInfo: CheckProtocol): CatalogueText {
   return propertyOf(check, protocolInfo)?.name ?? verbatim(check)
-}
-
-/** "Election Safety". Beside the numbered rules, an id such as R1 would be taken for rule 1. */
-export function checkTitle(check: string, protocolInfo: CheckProtocol): CatalogueText {
-  return propertyOf(check, protocolInfo)?.title ?? verbatim(check)
 }
 
 /** "at most one leader per term" */
@@ -57,7 +54,7 @@ export function checkDefinition(check: string, protocolInfo: CheckProtocol): Cat
   return clause && textFor('result.definition', { clause })
 }
 
-/** "Election Safety (R1) violated", for chips and headings. */
+/** "Election Safety violated", for chips and headings. */
 export function verdictLabel(verdict: Verdict, protocolInfo: CheckProtocol): CatalogueText {
   const text = outcomeOf(verdict, protocolInfo)
   if (verdict.answer !== 'illegal' || verdict.promised !== false) return text
@@ -65,7 +62,7 @@ export function verdictLabel(verdict: Verdict, protocolInfo: CheckProtocol): Cat
   return textFor('result.remarked', { text, remark })
 }
 
-/** "Election Safety (R1) held: at most one leader per term." Derived from id and answer, so it fits stored verdicts too. */
+/** "Election Safety held: at most one leader per term." Derived from id and answer, so it fits stored verdicts too. */
 export function verdictStatement(verdict: Verdict, protocolInfo: CheckProtocol): CatalogueText {
   const label = outcomeOf(verdict, protocolInfo)
   const clause = clauseOf(verdict, protocolInfo)
@@ -122,14 +119,7 @@ function propertyOf(check: string, protocolInfo: CheckProtocol): Property | null
     ? [protocolInfo.id, null]
     : [null]) {
     const [name, holds, fails] = propertyKeys(protocol, check)
-    if (!hasMessage(name)) continue
-    return {
-      title: textFor(name),
-      name:
-        protocol === null ? textFor(name) : textFor('result.invariant', { name: textFor(name), id: check }),
-      holds: textFor(holds),
-      fails: textFor(fails),
-    }
+    if (hasMessage(name)) return { name: textFor(name), holds: textFor(holds), fails: textFor(fails) }
   }
   return null
 }

@@ -4,7 +4,7 @@ import { findProtocolInfo } from '../protocol/protocol-info-of.ts'
 import type { ProtocolChoice } from '../protocol/contract.ts'
 import { checkName } from './verdict-text.ts'
 
-/** "Election Safety (R1) violated", as the title of a campaign's group. The cell's settings may choose another protocol. */
+/** "Election Safety violated", as the title of a campaign's group. The cell's settings may choose another protocol. */
 export function violationLabel(
   check: string,
   experiment: ProtocolChoice,

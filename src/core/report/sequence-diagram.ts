@@ -1,6 +1,7 @@
 /** The steps to a violation in a report: a sequence diagram for HTML, and a numbered list for Markdown. */
 import {
   closingSections,
+  laneLabel,
   omissionLines,
   stepEffects,
   stepGaps,
@@ -67,9 +68,9 @@ function stepList(sequence: Sequence, language: Language): Block[] {
     const effects = stepEffects(step, language).join(', ')
     const parts = [
       stepTime(step, sequence),
-      stepRoute(step),
+      stepRoute(step, language),
       stepLabel(step, language),
-      effects && `${step.lane}: ${effects}`,
+      effects && `${laneLabel(step, language)}: ${effects}`,
     ]
     const text = parts.filter((part) => part !== '').join(' · ')
     const item = step.isMarked ? { lead: text, text: '' } : { text }

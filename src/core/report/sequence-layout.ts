@@ -1,6 +1,6 @@
 /** The geometry of a sequence diagram, in pixels, for the report's SVG and for the app. */
 import type { Address } from '../model/identity.ts'
-import { stepEffects, stepGaps, stepLabel, stepTime } from '../narrative/sequence/sequence-text.ts'
+import { laneLabel, stepEffects, stepGaps, stepLabel, stepTime } from '../narrative/sequence/sequence-text.ts'
 import type { Sequence, Step } from '../narrative/sequence/sequence.ts'
 import { timeDigitsOf } from '../text/argument-types.ts'
 import type { Language } from '../text/language.ts'
@@ -75,7 +75,7 @@ export function layoutSequence(sequence: Sequence, language: Language, widthMax 
     const label = stepLabel(step, language)
     const labelLines = wrap(label, lanesWidth)
     const effects = stepEffects(step, language).flatMap((effect, i) =>
-      wrap(i === 0 ? `${step.lane}: ${effect}` : effect, effectsWidth),
+      wrap(i === 0 ? `${laneLabel(step, language)}: ${effect}` : effect, effectsWidth),
     )
     const toX = step.lane === null ? null : xOf(step.lane)
     const fromX = step.kind === 'message' && step.from !== step.lane ? xOf(step.from) : null

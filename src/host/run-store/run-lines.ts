@@ -14,6 +14,7 @@ import { figureText, metricFigures, type Figure } from '../../core/report/metric
 import { interventionLines } from '../../core/report/fault-table.ts'
 import { reportedBudget } from '../../core/report/budget-text.ts'
 import { verdictsBySeverity, verdictTexts } from '../../core/report/verdict-summary.ts'
+import { readerSentence } from '../../core/narrative/own-client-name.ts'
 import { refusalTexts } from '../../core/narrative/refusal-text.ts'
 import { formatText, formatKey } from '../../core/text/format.ts'
 import { formatSummaryLine, type RunNarrative } from '../../core/narrative/run-summary.ts'
@@ -189,7 +190,8 @@ function groupedVerdictLines(run: RunRecord, language: Language): string[] {
 function verdictLines(verdict: Verdict, experiment: ProtocolChoice, language: Language): string[] {
   const reasons = verdict.answer === 'ok' ? [] : verdict.witness.reasons
   return [...verdictTexts(verdict, experiment), ...reasons].map(
-    (item, i) => (i === 0 ? statusOf(verdict, language) : indent) + formatText(item, language),
+    (item, i) =>
+      (i === 0 ? statusOf(verdict, language) : indent) + formatText(readerSentence(item), language),
   )
 }
 

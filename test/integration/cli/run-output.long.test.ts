@@ -32,7 +32,7 @@ test('run names the violations with the main counterexample, and lists every che
   expect(brief.err).not.toContain('budget')
   const { out } = await run(buggy, '--verbose')
   expect(out.match(/^(illegal|ok) /gm).join('')).toMatch(/^(illegal )+(ok )+$/)
-  expect(out).toContain('ok      Election Safety (R1) held: at most one leader per term.\n')
+  expect(out).toContain('ok      Election Safety held: at most one leader per term.\n')
   expect(out.match(/^(illegal|ok|n\/a) /gm)).toHaveLength(
     resultOf(await run(buggy, '--json')).verdicts.length + 1,
   )

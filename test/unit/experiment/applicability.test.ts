@@ -5,6 +5,9 @@ import { noWitness } from '../../../src/core/model/verdict.ts'
 import { protocolOf } from '../../../src/core/protocol/protocol-of.ts'
 import { evidenceBlocks } from '../../../src/core/report/evidence-section.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
+import { checkName } from '../../../src/core/narrative/verdict-text.ts'
+import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
+import { formatText } from '../../../src/core/text/format.ts'
 import { experimentFile } from './experiment-file.ts'
 
 function disabledChecks(fields: object, answer: 'ok' | 'illegal' = 'ok'): string {
@@ -68,8 +71,9 @@ test.each([
       block.kind === 'paragraph' ? block.text : '',
     )
     const switchedOff = texts.find((text) => text.startsWith(`Switched off by ${setting}: `))!
-    expect(switchedOff).toContain(check)
+    const title = formatText(checkName(check, protocolInfoOf(experiment)), 'en')
+    expect(switchedOff).toContain(title)
     expect(switchedOff.split(', ')).toHaveLength(count)
-    expect(texts.find((text) => text.startsWith('Held'))).not.toContain(`(${check})`)
+    expect(texts.find((text) => text.startsWith('Held'))).not.toContain(title)
   },
 )

@@ -178,7 +178,7 @@ describe('Data', () => {
       'a violated invariant',
       { verdicts: [{ ...record.verdicts[0], check: 'R1', answer: 'illegal', kind: 'invariant' }] },
       'wrong',
-      /\(R1\) was violated/,
+      /Election Safety was violated/,
     ],
     [
       'violated liveness',

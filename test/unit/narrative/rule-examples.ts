@@ -46,7 +46,7 @@ export const dataExamples: Record<string, Example> = {
   },
   'violated-checks': {
     given: { verdicts: [{ check: 'R1', answer: 'illegal', kind: 'invariant' }] },
-    says: 'No, 1 check failed. Election Safety (R1) was violated.',
+    says: 'No, 1 check failed. Election Safety was violated.',
   },
   aborted: {
     given: {

@@ -57,9 +57,9 @@ describe.each(['en', 'zh-CN'] as const)('in %s', (language) => {
 })
 
 test.each([
-  [verdict('R1', 'ok'), 'Election Safety (R1) held: at most one leader per term.'],
-  [verdict('R1', 'illegal'), 'Election Safety (R1) violated: two leaders were elected in one term.'],
-  [verdict('R1', 'unknown'), 'Election Safety (R1) not decided.'],
+  [verdict('R1', 'ok'), 'Election Safety held: at most one leader per term.'],
+  [verdict('R1', 'illegal'), 'Election Safety violated: two leaders were elected in one term.'],
+  [verdict('R1', 'unknown'), 'Election Safety not decided.'],
   [verdict('my-check', 'illegal'), 'my-check violated.'],
   [
     verdict('set', 'illegal', {

@@ -9,6 +9,7 @@ import { textFor, type CatalogueText } from '../../../src/core/text/catalogue-te
 import { omittedFindings } from '../../../src/core/model/results/finding.ts'
 import { noWitness } from '../../../src/core/model/verdict.ts'
 import { renderReport } from '../../../src/core/report/report.ts'
+import { formatKey } from '../../../src/core/text/format.ts'
 import { temporaryFolder } from '../../../src/platform/node/folders.ts'
 import { runExperiment } from '../host/traced-run.ts'
 import { documentOf } from '../../../src/host/run-store/run-report.ts'
@@ -101,10 +102,10 @@ test('A counterexample has its time, its operations and a description of each vi
   for (const format of ['html', 'md'] as const) {
     const report = renderReport(document, format, 'en')
     expect(report).toContain('Definition: every operation appears to take effect')
-    expect(report.split('<details>')[0]).toContain('Log Durability (R10) violated')
+    expect(report.split('<details>')[0]).toContain('Log Durability violated')
   }
   expect(all.find(({ check }) => check === 'R4')!.statement).toBe(
-    'Leader Completeness (R4) violated: a leader lacked a committed entry.',
+    'Leader Completeness violated: a leader lacked a committed entry.',
   )
   expect(reportOverviewOf(document, 'en').moments.map(({ tag }) => tag)).toEqual(
     expect.arrayContaining(['first', 'seen']),
@@ -168,7 +169,10 @@ test('A report on a violated invariant leads with the answers, and then gives th
   expect(tones.slice(0, 2)).toEqual(['bad', 'bad'])
   for (const language of ['en', 'zh-CN'] as const) {
     const { lead, course } = reportOverviewOf(document, language)
-    expect(lead.match(/R9/g), lead).toHaveLength(1)
-    expect(course).toMatch(/^[^;；]*R9[^;；]*\d\.\d{3}|^[^;；]*\d\.\d{3}[^;；]*R9/)
+    const name = formatKey('raft.invariantName.R9', language)
+    expect(lead.split(name), lead).toHaveLength(2)
+    const [first] = course.split(/[;；]/)
+    expect(first).toContain(name)
+    expect(first).toMatch(/\d\.\d{3}/)
   }
 })

@@ -5,7 +5,7 @@ import { linkHeader } from '../../code/connections.ts'
 import { changesMax, type StateChange, type StateValue } from '../../code/node-state.ts'
 import type { CodeView } from '../../code/notes.ts'
 import type { Request, Response } from '../../model/envelope.ts'
-import { isClient } from '../../model/identity.ts'
+import { isClient, isOwnClient } from '../../model/identity.ts'
 import type { Message } from '../../model/message.ts'
 import type { NodeView } from '../../model/display/node-view.ts'
 import { operationText } from '../../model/display/operation-text.ts'
@@ -16,6 +16,8 @@ import type { Change, Field } from './sequence.ts'
 
 const valueLengthMax = 64
 const fieldsMax = 12
+/** A request's id, such as `c1/4`, begins with its client. */
+const clientMembers = ['client', 'id', 'sessions']
 /** A script has so few steps that each can show more. */
 export const rowsMax = { run: 3, script: 10 }
 
@@ -42,7 +44,7 @@ function fieldsOf(members: Members | CodeView): Field[] {
   const entries = Object.entries(members).filter(([, value]) => value !== undefined)
   const fields = entries
     .slice(0, fieldsMax)
-    .map(([name, value]) => ({ name: abbreviate(name), value: valueText(value!) }))
+    .map(([name, value]) => ({ name: abbreviate(name), value: valueText(withOwnClient(name, value!)) }))
   return entries.length > fieldsMax
     ? [...fields, { name: '…', value: `+${entries.length - fieldsMax}` }]
     : fields
@@ -115,7 +117,7 @@ export function writeChanges(rows: readonly RowChange[], countMax = rowsMax.run)
   const net = new Map<string, RowValues>()
   for (const { table, key, before, after } of rows) {
     // A user's protocol has only this table.
-    const name = table === 'data' ? String(key) : `${table}/${key}`
+    const name = table === 'data' ? String(key) : `${table}/${withOwnClient(table, String(key)) as string}`
     net.set(name, { before: net.has(name) ? net.get(name)!.before : before, after })
   }
   const changes = [...net]
@@ -189,7 +191,7 @@ function abridgedText(value: Json, depth: number): string {
   const members: string[] = []
   for (const [name, member] of Object.entries(value)) {
     if (members.join(' ').length >= valueLengthMax) return `{${members.join(' ')} …}`
-    members.push(`${abbreviate(name)}:${abridgedText(member, depth - 1)}`)
+    members.push(`${abbreviate(name)}:${abridgedText(withOwnClient(name, member), depth - 1)}`)
   }
   return `{${members.join(' ')}}`
 }
@@ -213,16 +215,25 @@ function nestedText(value: Json, depth: number): string {
   if (typeof value === 'string') return stringText(value)
   if (typeof value !== 'object' || value === null) return String(value)
   if (isJsonObject(value) && isClientRequest(value))
-    return `${value['client'] as string}#${value['seq'] as number}`
+    return `${withOwnClient('client', value['client']!) as string}#${value['seq'] as number}`
   const members = Array.isArray(value) ? value.slice(0, valueLengthMax) : (value as Record<string, Json>)
   const entries = Object.entries<Json>(members).slice(0, valueLengthMax)
   const parts =
     depth === 0 && entries.length > 0
       ? ['…']
       : entries.map(
-          ([name, item]) => (isJsonObject(value) ? `${abbreviate(name)}:` : '') + nestedText(item, depth - 1),
+          ([name, item]) =>
+            (isJsonObject(value) ? `${abbreviate(name)}:` : '') +
+            nestedText(withOwnClient(name, item), depth - 1),
         )
   return isJsonObject(value) ? `{${parts.join(' ')}}` : `[${parts.join(' ')}]`
+}
+
+/** The screen never shows the ids of the user's own clients, so the members that hold a client's id have `you` for those. */
+function withOwnClient(name: string, value: Json): Json {
+  if (!clientMembers.includes(name)) return value
+  if (Array.isArray(value)) return (value as readonly Json[]).map((item) => withOwnClient(name, item))
+  return typeof value === 'string' ? value.replace(/^\w+/, (id) => (isOwnClient(id) ? 'you' : id)) : value
 }
 
 /** The request that a user's handler received, which its own step shows in full. */

@@ -4,6 +4,7 @@ import { literal, textFor, type CatalogueText } from '../../text/catalogue-text.
 import { formatText } from '../../text/format.ts'
 import type { Language } from '../../text/language.ts'
 import { secondsText } from '../../text/seconds.ts'
+import { clientLabel, readerSentence, withOwnClientNamed } from '../own-client-name.ts'
 import type { Change, Field, FinalView, Repeat, Sequence, Step } from './sequence.ts'
 
 /** Labels up to this length are aligned, and longer ones push their effects to the right. */
@@ -16,7 +17,7 @@ function fieldsText(fields: readonly Field[], language: Language): string {
 
 /** The step's message or event, without the lanes: `RequestVote term=3`. */
 export function stepLabel(step: Step, language: Language): string {
-  if (step.kind !== 'message') return formatText(step.text, language)
+  if (step.kind !== 'message') return formatText(withOwnClientNamed(step.text), language)
   const content = messageText(step, language)
   if (step.fate === 'dropped') return formatText(textFor('sequence.dropped', { content }), language)
   const key = step.fate === 'duplicate' ? 'sequence.duplicate' : step.isLate ? 'sequence.late' : null
@@ -33,13 +34,18 @@ export function stepEffects({ changes, notes }: Step, language: Language): strin
   return [
     ...textsOf(false),
     ...(writes === '' ? [] : [formatText(textFor('sequence.writes', { writes }), language)]),
-    ...notes.map((note) => formatText(note, language)),
+    ...notes.map((note) => formatText(withOwnClientNamed(note), language)),
   ]
 }
 
 /** `n4 → n1`, the lane alone, or nothing for a fault of the network. */
-export function stepRoute(step: Step): string {
-  return step.kind === 'message' ? `${step.from} → ${step.lane}` : (step.lane ?? '')
+export function stepRoute(step: Step, language: Language): string {
+  const lane = laneLabel(step, language)
+  return step.kind === 'message' ? `${clientLabel(step.from, language)} → ${lane}` : lane
+}
+
+export function laneLabel({ lane }: Step, language: Language): string {
+  return clientLabel(lane ?? '', language)
 }
 
 /** The step's time if it is the first, is marked or follows idle time, else an empty string. It is as precise as the sentence. */
@@ -127,7 +133,7 @@ export function sequenceLines(sequence: Sequence, language: Language): string[] 
   }))
   const widthOf = (texts: readonly string[]): number => Math.max(0, ...texts.map(({ length }) => length))
   const timeWidth = widthOf(sequence.steps.map((step) => stepTime(step, sequence)))
-  const routeWidth = widthOf(sequence.steps.map(stepRoute))
+  const routeWidth = widthOf(sequence.steps.map((step) => stepRoute(step, language)))
   const labelWidth = widthOf(
     rows.flatMap(({ label, effects }) => (effects === '' || label.length > labelWidthMax ? [] : label)),
   )
@@ -136,12 +142,12 @@ export function sequenceLines(sequence: Sequence, language: Language): string[] 
     const line = [
       `${step.isMarked ? '*' : ' '}${String(step.number).padStart(3)}`,
       stepTime(step, sequence).padStart(timeWidth),
-      stepRoute(step).padEnd(routeWidth),
-      ...(effects === '' ? [label] : [label.padEnd(labelWidth), `${step.lane}: ${effects}`]),
+      stepRoute(step, language).padEnd(routeWidth),
+      ...(effects === '' ? [label] : [label.padEnd(labelWidth), `${laneLabel(step, language)}: ${effects}`]),
     ].join('  ')
     return [before && `      ${before}`, line, after && `      ${after}`].filter((text) => text !== null)
   })
-  const sentence = formatText(sequence.sentence, language, { shortTimes: true })
+  const sentence = formatText(readerSentence(sequence.sentence), language, { shortTimes: true })
   return [
     ...omissionLines(sequence, language),
     ...steps,
@@ -172,7 +178,8 @@ function viewText({ node, isUp, fields }: FinalView, language: Language): string
 }
 
 function repeatText(repeat: Repeat, language: Language): string {
-  return `${repeat.count} × ${repeat.from} → ${repeat.to}  ${messageText(repeat, language)}`
+  const route = [repeat.from, repeat.to].map((id) => clientLabel(id, language)).join(' → ')
+  return `${repeat.count} × ${route}  ${messageText(repeat, language)}`
 }
 
 function textOf(text: string | CatalogueText, language: Language): string {

@@ -9,7 +9,7 @@ import { codeOf } from '../../model/clients/rejection.ts'
 import { isOwnClient } from '../../model/identity.ts'
 import { isReadOnly } from '../../model/operation.ts'
 import { unnamedSettings } from '../../narrative/fault-settings-text.ts'
-import { checkTitle } from '../../narrative/verdict-text.ts'
+import { checkName } from '../../narrative/verdict-text.ts'
 import type { ProtocolInfo } from '../../protocol/contract.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { formatKey, formatText } from '../../text/format.ts'
@@ -135,7 +135,7 @@ function dataTexts({ kind, data }: RunPeriod, info: ProtocolInfo | null): Catalo
   const [firstCheck, ...otherChecks] = violated
   if (firstCheck !== undefined)
     texts.push(
-      textFor('steps.data.violated', { name: checkTitle(firstCheck, info), count: otherChecks.length }),
+      textFor('steps.data.violated', { name: checkName(firstCheck, info), count: otherChecks.length }),
     )
   return texts
 }

@@ -62,7 +62,7 @@ export interface ChartRun {
   readonly evidence?: Evidence | null
   /** The names of the moves after this many are faded. */
   readonly pastMoveCount?: number
-  /** The protocol's numbered rules are on the same screen, so checks are named without their ids. */
+  /** The protocol's numbered rules are on the same screen, so the verdict names the harm, and not the broken rule. */
   readonly isBesideRules?: boolean
   /** At an incident, the operator's actions take the place of the moves. */
   readonly attempt?: { readonly calledUs: number; readonly actions: readonly TakenAction[] }

@@ -1,7 +1,7 @@
 /** The checkers' verdict in a few words, as the chart gives it under "Consistency". */
 import { countedWrongReads } from '../../narrative/counted-wrong-reads.ts'
 import { formatText } from '../../text/format.ts'
-import { checkName, checkTitle, labelledVerdicts, plainViolation } from '../../narrative/verdict-text.ts'
+import { checkName, labelledVerdicts, plainViolation } from '../../narrative/verdict-text.ts'
 import { answerText } from '../../narrative/result/result-text.ts'
 import { fitText, smallBold, textWidth } from '../../text/text-width.ts'
 import type { ChartFrame } from './chart-frame.ts'
@@ -48,8 +48,7 @@ export function verdictOf(run: ChartRun, frame: ChartFrame, isRunning: boolean):
   const { evidence } = run
   const checks = evidence?.kind === 'violation' ? [evidence.check, ...data.checks] : data.checks
   const [main] = checks.flatMap((id) => candidates.filter(({ check }) => check === id))
-  const nameOf = run.isBesideRules ? checkTitle : checkName
-  const name = main && formatText(nameOf(main.check, run.protocol ?? null), frame.language)
+  const name = main && formatText(checkName(main.check, run.protocol ?? null), frame.language)
   const plain = main && plainViolation(main)
   const named = (key: string): string =>
     plain ? formatText(plain, frame.language) : frame.text(`chart.verdict.${key}`, { name: name! })

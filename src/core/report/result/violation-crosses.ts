@@ -3,7 +3,7 @@
  * violation is the one that the result's text is about. The names of the others must not overlap it or each other, so each
  * tries three lines of text and both sides of its cross. All lengths are in pixels.
  */
-import { checkName, checkTitle } from '../../narrative/verdict-text.ts'
+import { checkName } from '../../narrative/verdict-text.ts'
 import { formatText } from '../../text/format.ts'
 import { LabelLine, smallBold, textWidth } from '../../text/text-width.ts'
 import type { ChartFrame } from './chart-frame.ts'
@@ -61,8 +61,7 @@ export function violationCrosses(
 
 /** The texts that can name a cross, the longest first. One cross stands for `count` violations that are close in time. */
 function namesOf({ check, count }: ViolationMark, run: ChartRun, frame: ChartFrame): string[] {
-  const nameOf = run.isBesideRules ? checkTitle : checkName
-  const name = formatText(nameOf(check, run.protocol ?? null), frame.language)
+  const name = formatText(checkName(check, run.protocol ?? null), frame.language)
   const key = count > 1 ? 'chart.verdict.violatedWithOthers' : 'chart.verdict.violated'
   const othersCount = count - 1
   return [frame.text(key, { name, count: othersCount }), name]

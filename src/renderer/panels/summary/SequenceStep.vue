@@ -19,7 +19,7 @@ const description = computed(() =>
   [
     number.value,
     row.time,
-    stepRoute(row.step),
+    stepRoute(row.step, currentLanguage.value),
     row.label,
     ...stepEffects(row.step, currentLanguage.value),
     ...row.gaps.map(({ text }) => text),
