@@ -523,6 +523,14 @@ describe('The two curves', () => {
     expect(curvesOf({ served: [step(from, 1)] }).texts).toContainEqual(expect.stringMatching(text))
   })
 
+  test.each([
+    [0.2, true],
+    [1.5, false],
+  ])('label the middle of the axis only if the figure from %f s on leaves room: %s', (from, isLabelled) => {
+    const { texts } = curvesOf({ served: [step(from, 1)] })
+    expect(texts.some((text) => /^50\s%$/.test(text))).toBe(isLabelled)
+  })
+
   test('draw a dot for a single request between two gaps', () => {
     const served = [step(0, 1), step(1, 0), step(1.005, null), step(3, 1), step(3.005, null)]
     expect(curvesOf({ served }).svg.match(/(?<=<circle class="shape" cx=")\d+/g)).toEqual(['500'])

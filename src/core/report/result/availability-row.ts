@@ -12,7 +12,7 @@ import { commaList } from '../../narrative/name-list.ts'
 import { clientList } from '../../narrative/own-client-name.ts'
 import { percent } from '../../protocol/_parts/key-figure.ts'
 import { textFor } from '../../text/catalogue-text.ts'
-import { fitText, smallBold, textWidth } from '../../text/text-width.ts'
+import { fitText, small, smallBold, textWidth } from '../../text/text-width.ts'
 import type { ChartFrame } from './chart-frame.ts'
 import { hasFaultInStartup, startupKey, type ChartRow, type ChartRun } from './chart-rows.ts'
 import {
@@ -78,7 +78,7 @@ export function availabilityRow(
       return [
         legend(measures, options.isBrief ? null : figure, frame, top, isLarge),
         plot.rest(run.endUs),
-        plot.grid(isLarge),
+        plot.grid(isLarge && leavesAxisFree(figure, frame)),
         plot.line(shown, 'served'),
         isRunning && last !== undefined && plot.head(last, 'served'),
         measures && zeroNames({ measures, stretches, shown, untilUs }, plot, frame),
@@ -114,6 +114,11 @@ function figureOf(run: ChartRun, frame: ChartFrame, { isRunning, untilUs }: Curv
     formatText(timeLostText(timeLostOf(measures, isRunning))!, frame.language),
     frame.text(`chart.served.${of}`, { percent: percent(share) }),
   ]
+}
+
+/** Whether the share served ends before the axis's label of 50 %, which may be on its line. */
+function leavesAxisFree(figure: Figure | null, frame: ChartFrame): boolean {
+  return textWidth(`${figure?.[1] ?? ''}   ${shareText(0.5, frame)}`, small) <= frame.left - 8
 }
 
 function legend(
