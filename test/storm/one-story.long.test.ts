@@ -8,6 +8,7 @@ import { summarizeRun } from '../../src/core/narrative/run-summary.ts'
 import { withoutListedFaults } from '../../src/host/experiments/without-faults.ts'
 import { breadth } from '../soak.ts'
 import { curveArea } from './statements/curve-area.ts'
+import { gapsIn } from './statements/observed-run.ts'
 import { randomExperiment } from './statements/random-experiment.ts'
 import { randomSandbox } from './statements/random-user.ts'
 import { isRounded } from './statements/row-checks.ts'
@@ -68,6 +69,13 @@ test.each(seeds)('seed %i', async (seed) => {
   const [, percent] = /([\d.]+)\s% of the clients/.exec(service.text) ?? []
   if (percent !== undefined)
     expect(Math.abs(Number(percent) - 100 * curveArea(curve, harm!).share), service.text).toBeLessThan(0.101)
+
+  const [, rest] = /The other ([\d.]+)\ss was lost/.exec(service.text) ?? []
+  if (rest !== undefined) {
+    const whole = { fromUs: 0, untilUs: run.endUs }
+    const restUs = gapsIn(whole, measures.outages).reduce((us, gap) => us + curveArea(curve, gap).lostUs, 0)
+    expect(isRounded(rest, 's', restUs), `${service.text}: ${restUs}`).toBe(true)
+  }
 
   for (const { fault, text } of why.effects) {
     const stated = /(?:no time|([\d.]+)\s(m?s)) lost here/.exec(text)

@@ -39,7 +39,10 @@ test.each([
   ['request-in-flight-at-end', /^Yes, no time lost\. All 32 requests were on time/],
   ['own-answer-ends-outage', /an outage of 2\.4 s\./],
   ['slow-answers-before-outage', /an outage of /],
-  ['aborts-on-a-lock', /an outage of 3\.2 s\. 8 requests refused or aborted \(4 with “locked”\)/],
+  [
+    'aborts-on-a-lock',
+    /an outage of 3\.2 s\. The other .* 8 requests refused or aborted \(4 with “locked”\)/,
+  ],
   // The last success is at 1.80 s, and the first request after it is sent at 2.00 s.
   [
     'aborts-between-successes',

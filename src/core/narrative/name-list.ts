@@ -21,8 +21,9 @@ export function commaList(names: readonly (CatalogueText | string | number)[]): 
 }
 
 /** Joins at least one text as `nameList` joins names. */
-export function textList(texts: readonly CatalogueText[]): CatalogueText {
+export function textList(texts: readonly CatalogueText[], conjunction: 'and' | 'or' = 'and'): CatalogueText {
+  const lastKey = conjunction === 'or' ? 'comparison.or' : 'story.list.last'
   return texts.reduce((first, second, i) =>
-    textFor(i === texts.length - 1 ? 'story.list.last' : 'story.list', { first, second }),
+    textFor(i === texts.length - 1 ? lastKey : 'story.list', { first, second }),
   )
 }

@@ -160,6 +160,15 @@ export function checkServiceAnswer(
           isHarm(outage!) && when === periodText(outage!) && isRounded(number, unit, lengthUs(outage!)),
       ],
       [
+        /The other ([\d.]+)\ss was lost outside the (outages?), while some clients were not served on time/,
+        (number, noun) =>
+          isRounded(
+            number,
+            's',
+            outages.reduce((us, one) => us - lengthUs(one), 1000 * measures.lostMs!),
+          ) && (noun === 'outage') === (outages.length === 1),
+      ],
+      [
         new RegExp(`(?:Another outage|Other outages|An outage|Outages) lasted (${dated}(?: and ${dated})?)`),
         (periods) => periods === others.map(periodText).join(' and '),
       ],
@@ -399,7 +408,7 @@ export function checkWhyAnswer(
   }
   // These sentences name faults without blaming them.
   const blaming = why.text.replace(
-    /(Before the violation:|Also active|(Also i|I)n force:|Clients (also )?lost time|This came after) .*?\.(?: |$)/g,
+    /(Before the violation:|Also active|(Also i|I)n force:|Clients (also )?(lost|began to lose) time|The damage first showed|This came after) .*?\.(?: |$)/g,
     '',
   )
   for (const [, kind, node, from] of why.text.matchAll(

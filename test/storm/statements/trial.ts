@@ -101,7 +101,7 @@ export function mechanismOf({ lead, detail, hasMechanism }: WhyAnswer): string[]
       ? Object.values(text.values).flatMap((part) => flattened(part as CatalogueText))
       : [text]
   const isAboutFaults =
-    /Caused |contribute|enough alone|without any fault|No fault|^Only moves|^(Also i|I)n force|^This came after|^Clients (also )?lost time|^Unclear|^Also active |^Before the violation|^Rule \d|^The bug |had acted on|^Move: |too little to tell|Re-runs|followed|unclear which|re-run/
+    /Caused |contribute|enough alone|without any fault|No fault|^Only moves|^(Also i|I)n force|^This came after|^Clients (also )?(lost|began to lose) time|^The damage first showed|^Unclear|^Also active |^Before the violation|^Rule \d|^The bug |had acted on|^Move: |too little to tell|Re-runs|followed|unclear which|re-run/
   return [lead, ...(detail === null ? [] : flattened(detail))]
     .map((text) => formatText(text, 'en', { fullStop: true }))
     .filter((text) => hasMechanism && !isAboutFaults.test(text))

@@ -14,6 +14,9 @@ import { formatSummaryLine, resultOf, summarizeRun } from '../../../src/core/nar
 import { eventfulSpan } from '../../../src/core/report/result/eventful-span.ts'
 import { resultPage } from '../../../src/core/report/result/result-page.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
+import { sequenceWithStates } from '../../../src/host/replay/run-sequence.ts'
+import { sequenceLines } from '../../../src/core/narrative/sequence/sequence-text.ts'
+import { valueText } from '../../../src/core/narrative/sequence/fields.ts'
 import { curveArea } from '../../storm/statements/curve-area.ts'
 import { experimentFile } from '../experiment/experiment-file.ts'
 import { runExperiment } from '../host/traced-run.ts'
@@ -265,6 +268,103 @@ describe('clients that a partition strands', () => {
   })
 })
 
+test.each([
+  [0, 'any'],
+  [0.2, 'clients'],
+])(
+  'four of five clients are singled out only if the fifth was served: a curve at %f gives %s',
+  (value, kind) => {
+    // A live run chooses its worst period without the losses that its overloaded computer can account for.
+    const span = { fromUs: 4e6, untilUs: 6e6 }
+    const stranded = { clients: ['c1', 'c3', 'c4', 'c5'], us: 2e6, span }
+    const served = [
+      { fromUs: 0, value: 1 },
+      { fromUs: 4e6, value: 0.2 },
+      { fromUs: 5e6, value },
+    ]
+    const measures = measure(new TraceScript().steady('c1', 0, 6_000, 50).trace())
+    const worst = { ...span, isOpen: true, lostUs: 1.6e6, stranded }
+    expect(harmOf({ ...measures, worst, curves: { ...measures.curves!, served } })!.kind).toBe(kind)
+  },
+)
+
+test.each([
+  [3_000, false],
+  [null, true],
+])('a harmless crash until %s ms is in force in a harm from 3 s on: %s', async (untilMs, isNamed) => {
+  const delay = { kind: 'delay', links: 'clients', meanMs: 200, atMs: 3_000 }
+  const run = await told(sandbox('raft', [crash('n1', 1_000, untilMs), delay]))
+  // A live node can take seconds to restart.
+  const events = run.events.map((one) =>
+    one.kind === 'started' && one.timeUs >= 3e6 ? { ...one, timeUs: 5.9e6 } : one,
+  )
+  const { why } = resultText(resultOf({ ...run.recording, narratedEvents: events, endUs: 6e6 }), 'en')
+  expect(/crash of n1[^.]* from 1\.0/.test(why.text), why.text).toBe(isNamed)
+  expect(why.text.includes('restart of n1')).toBe(!isNamed)
+})
+
+describe('a row of the table of periods', () => {
+  const restarts = {
+    kind: 'rolling-restart',
+    target: 'all',
+    downMs: 300,
+    gapMs: 150,
+    atMs: 1_000,
+    untilMs: 5_000,
+  }
+  const rowOf = async (faults: object[], durationSeconds = 6) => {
+    const run = await told(cluster('sharded-commit', { seed: 53, durationSeconds, faults }))
+    const lines = viewsOf(run.recording, 'en').markdown.split('\n')
+    const row = lines.findIndex((line) => line.includes('2 outages begin'))
+    return { ...run, leaders: /leader (n\d) crashed/.exec(lines[row + 1]!)!.slice(1) }
+  }
+
+  test('explains the outage that "Why?" explains, and not a longer wait beside it', async () => {
+    const { leaders, why, service } = await rowOf([restarts])
+    expect(service.harm).toMatchObject({ kind: 'outage', fromUs: 1e6 })
+    expect(why.text).toContain('leader n1 crashed')
+    expect(leaders).toEqual(['n1'])
+  })
+
+  test('explains its own outage if the harm is in another period', async () => {
+    const { leaders, service } = await rowOf([restarts, crash('all', 6_000, 7_000)], 8)
+    expect(service.harm!.fromUs).toBeGreaterThan(5.5e6)
+    expect(leaders).toEqual(['n1'])
+  })
+})
+
+describe('the end of a loss', () => {
+  const split = { kind: 'partition', shape: 'isolate', target: 'n1', atMs: 1_500, untilMs: 3_500 }
+  const commits = (faults: object[]) => told(cluster('three-phase-commit', { seed: 45, faults }))
+
+  test.each([
+    ['the healing', []],
+    ['a harmless fault', [{ kind: 'duplicate', links: 'all', probability: 0.01, atMs: 3_600 }]],
+  ])('is no further loss after %s', async (_, others) => {
+    const { why, measures } = await commits([split, ...others])
+    expect(curveArea(measures.curves!.served, { fromUs: 3.7e6, untilUs: 6e6 }).lostUs).toBeGreaterThan(0)
+    expect(why.text).not.toContain('Clients also')
+  })
+
+  test('is told with its beginning, and a new loss is a further one', async () => {
+    const { why, measures } = await commits([split, crash('n1', 4_500, 5_000)])
+    const lastUs = measures.curves!.served.findLast(({ value }) => value === 1)!.fromUs
+    expect(lastUs).toBeGreaterThan(5.05e6)
+    expect(why.text).toContain(`also lost time between 4.5 and ${(lastUs / 1e6).toFixed(1)} s (crash of n1`)
+  })
+})
+
+test('the answer says how much of the time was lost outside the outage, if the two differ', async () => {
+  const { service, measures } = await told(
+    cluster('two-phase-commit', { faults: [crash('n1', 2_000, 3_000)] }),
+  )
+  const curve = measures.curves!.served
+  const restUs = curveArea(curve, { fromUs: service.harm!.untilUs, untilUs: 6e6 }).lostUs
+  expect(restUs).toBeGreaterThan(10_000)
+  expect(service.text).toContain(`The other ${(restUs / 1e6).toFixed(2)} s was lost outside the outage,`)
+  expect((await file('early-outage')).service.text).not.toContain('The other')
+})
+
 test('writes that fail before and after an outage are said to fail at both times', async () => {
   const coded = (untilMs: number) => {
     const faults = [crash('n2', 1_000, untilMs), crash('n4', 2_500, 3_500), crash('n5', 2_500, 3_500)]
@@ -336,6 +436,30 @@ test.each([6_000, 4_000])(
   },
 )
 
+describe('stale reads', () => {
+  const isolation = { kind: 'partition', shape: 'isolate', target: 'n3', clients: 'home' }
+  const split = { ...isolation, atMs: 3_000, untilMs: 5_900 }
+  const workload = { kind: 'register', keys: 1, targeting: 'home', mix: { read: 60, write: 40, cas: 0 } }
+  const config = { N: 3, R: 1, W: 1, sloppy: false }
+  const dynamo = (faults: object[]) => told(cluster('dynamo', { nodes: 3, config, workload, faults }))
+  const firstUs = ({ verdicts }: { verdicts: readonly { answer: string; atUs?: number }[] }) =>
+    verdicts.find(({ answer }) => answer === 'illegal')!.atUs!
+
+  test('are not caused by a partition that began after the first of them, though it adds most', async () => {
+    const run = await dynamo([{ ...isolation, atMs: 500, untilMs: 1_100 }, split])
+    expect(firstUs(run)).toBeLessThan(3e6)
+    expect(run.measures.dataBlame!.sets).toEqual([['f2']])
+    expect(run.why.faults).toEqual([])
+    expect(run.why.text).toMatch(/^(?!.*Caused).*showed before the partition.*added to it/)
+  })
+
+  test('are caused by a partition that began before the first of them', async () => {
+    const run = await dynamo([split])
+    expect(firstUs(run)).toBeGreaterThan(3e6)
+    expect(run.why).toMatchObject({ state: 'one', faults: ['f1'] })
+  })
+})
+
 describe('the reader’s own words', () => {
   test('have no drop that a crash only implied, but one that was made', async () => {
     const views = viewsOf((await file('decided-crash')).recording, 'en')
@@ -364,9 +488,20 @@ describe('the reader’s own words', () => {
     expect(moments).toMatch(/Rule 11 off \(Check before a read\)/)
     const views = viewsOf(recording, 'en')
     // The report ends with the experiment's file.
-    for (const text of [moments, views.summary, views.markdown.replace(/```json[^]*/, '')])
-      expect(text.match(/\bu\d\b|answers-reads-locally|\d{200}/g)).toBeNull()
+    const sequence = (await sequenceWithStates({ record: recording, trace: recording.events }))!
+    const steps = sequenceLines(sequence, 'en').join('\n')
+    expect(steps).toMatch(/You → n\d[^]*client:you/)
+    // The terminal's heading names the bug as the command line does.
+    const verbose = views.verbose.replace(/.*/, '')
+    expect(verbose).toContain('Read Freshness')
+    for (const text of [moments, steps, views.summary, verbose, views.markdown.replace(/```json[^]*/, '')])
+      expect(text.match(/\bu\d\b|\bR13\b|answers-reads-locally|\d{200}/g)).toBeNull()
     expect(viewsOf((await file('own-stale-read')).recording, 'en').summary).toContain('had written 2 by')
+  })
+
+  test('keep the ids of other clients, and a key or a value that looks like an id', () => {
+    expect(valueText({ client: 'c1', key: 'u1', value: 'u2' })).toBe('{client:c1 key:u1 value:u2}')
+    expect(valueText({ client: 'u1', id: 'u1/2' })).toBe('{client:you id:you/2}')
   })
 
   test('list a fault as in force only if no sentence has told of it', async () => {

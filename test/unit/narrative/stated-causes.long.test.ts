@@ -94,18 +94,18 @@ describe('without re-runs, the faults of the worst period are named, and no caus
   test('clients that are never served lost no time in other periods', async () => {
     const home = { protocol: 'raft', workload: { targeting: 'home' } }
     const why = await whyOf(home, [isolation('n5', 1500, 3500)])
-    expect(why).toMatch(/^Some clients (?!.*also lost)/)
+    expect(why).toMatch(/^Some clients (?!.*Clients also)/)
   })
 
   test('an only outage has no other periods', async () => {
     expect(await whyOf(commit, [crash('n1', 3000, 4600)])).toMatch(
-      /coordinator n1, which was down(?!.*also lost)/,
+      /coordinator n1, which was down(?!.*Clients also)/,
     )
   })
 
   test('harm that goes on through a later move is named after the move that began it', async () => {
     const why = await whyOf(commit, [crash('n1', 1000), isolation('n4', 1600, 4900, 'everywhere')])
-    expect(why).toMatch(/^Requests needed the coordinator n1, which was down(?!.*also lost)/)
+    expect(why).toMatch(/^Requests needed the coordinator n1, which was down(?!.*Clients also)/)
   })
 })
 

@@ -1,9 +1,10 @@
 /** Chooses the one harm to service that a result tells of. Its answer, its waits and its blame are all about that harm. */
 import { singledOutKind } from '../availability/request-counts.ts'
-import { longestOf, overlapping, timeIn, type Span } from '../availability/spans.ts'
+import { lengthUs, longestOf, overlapping, timeIn, type Span } from '../availability/spans.ts'
 import type { Measures } from '../measures.ts'
+import { areaIn } from './curve.ts'
 import { timeByReason, totalClientUs } from './lost-parts.ts'
-import { isMostlyOutage } from './worst-period.ts'
+import { isMostlyOutage, type WorstPeriod } from './worst-period.ts'
 
 export interface Harm extends Span {
   /** Whom it hit: everybody in an `outage`, one kind of request, some `keys`, some `clients`, or `any` request. */
@@ -12,16 +13,11 @@ export interface Harm extends Span {
   readonly subjects: readonly string[]
 }
 
-type Measured = Pick<Measures, 'worst' | 'outages' | 'unservedKinds' | 'unservedKeys' | 'requests'>
+type Measured = Pick<Measures, 'worst' | 'outages' | 'unservedKinds' | 'unservedKeys' | 'requests' | 'curves'>
 
 /** The widest harm of the worst period, and of several of one kind the first of the longest. Null if there is no such period. */
-export function harmOf({
-  worst,
-  outages,
-  unservedKinds = [],
-  unservedKeys = [],
-  requests,
-}: Measured): Harm | null {
+export function harmOf(measures: Measured): Harm | null {
+  const { worst, outages, unservedKinds = [], unservedKeys = [], requests } = measures
   if (worst === null) return null
   const harm = ({ fromUs, untilUs }: Span, kind: Harm['kind'], subjects: readonly string[] = []): Harm => ({
     kind,
@@ -35,15 +31,29 @@ export function harmOf({
   if (unserved) return harm(unserved, unserved.kind)
   const keys = longestOf(overlapping(unservedKeys, worst))
   if (keys) return harm(keys, 'keys', keys.keys)
+  const stranded = strandedOf(measures)
   // If only the writes are held up, it is chance which clients wait longest.
-  if (worst.stranded && singledOutKind(requests) === null)
-    return harm(worst, 'clients', worst.stranded.clients)
+  if (stranded && singledOutKind(requests) === null) return harm(worst, 'clients', stranded.clients)
   return harm(worst, 'any')
+}
+
+/**
+ * The clients that the worst period singles out, unless nobody at all was served for over a third of their time, outages
+ * apart. A live run chooses them without the losses that its computer's overload excuses, and the others may have had those.
+ */
+export function strandedOf({ worst, outages, curves }: Measured): WorstPeriod['stranded'] {
+  if (worst?.stranded === undefined) return undefined
+  const span = worst.stranded.span ?? worst
+  const anyServed = (curves?.served ?? []).map((step) => ({ ...step, value: Number(step.value !== 0) }))
+  const noneServedUs = areaIn(anyServed, span).lostUs - timeIn(outages, span)
+  return 3 * noneServedUs > lengthUs(span) ? undefined : worst.stranded
 }
 
 /** The harm's span, and for clients that were singled out also the time that the answer names for them. */
 export function extentOf(harm: Harm, { worst }: Pick<Measures, 'worst'>): Span {
-  const named = (harm.kind === 'clients' ? worst?.stranded?.span : undefined) ?? harm
+  if (harm.kind !== 'clients') return harm
+  // Releases up to 0.11.0 have stored only the length of the longest wait.
+  const { us, span: named = { fromUs: harm.untilUs - us, untilUs: harm.fromUs + us } } = worst!.stranded!
   return { fromUs: Math.min(harm.fromUs, named.fromUs), untilUs: Math.max(harm.untilUs, named.untilUs) }
 }
 

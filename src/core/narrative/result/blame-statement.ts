@@ -6,7 +6,7 @@ import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { faultName, faultRoles } from '../fault-name.ts'
 import { withRealEnds } from '../../measure/fault-ends.ts'
 import type { MeasuredRun } from '../key-figures/figure-source.ts'
-import { textList } from '../name-list.ts'
+import { commaList, textList } from '../name-list.ts'
 import { actionName } from '../period-moves.ts'
 import type { WhyAnswer } from './result.ts'
 import { actingBefore, interventionSentences, isImplied } from './moves-in-force.ts'
@@ -36,8 +36,8 @@ interface Context {
   readonly isOneSlowRequest?: boolean
   /** The time by which the harm had begun, if that is known. */
   readonly harmUs?: number
-  /** Whether most of the harm is gone in a re-run without some fault. */
-  readonly isHalvedWithoutOneFault?: boolean | undefined
+  /** Whether most of the harm needs some fault, even if none is blamed. */
+  readonly needsSomeFault?: boolean | undefined
   /** Later moves cannot have caused it. */
   readonly untilUs: number
 }
@@ -54,16 +54,7 @@ export function blameStatement<R>(
   blame: Blame<R>,
   outcomeOf: (remainder: R) => Outcome | null,
   run: MeasuredRun,
-  {
-    hasMechanism,
-    effectsAddUp = false,
-    active = [],
-    inForce = [],
-    isOneSlowRequest = false,
-    isHalvedWithoutOneFault = false,
-    untilUs,
-    harmUs = untilUs,
-  }: Context,
+  { hasMechanism, active = [], inForce = [], untilUs, harmUs = untilUs, ...context }: Context,
 ): BlameStatement {
   const { measures } = run
   const { method, sets, without = [] } = blame
@@ -111,7 +102,7 @@ export function blameStatement<R>(
     const sentences = [...(hasMechanism ? inForce : lead), textFor('why.timing')]
     return { state: 'unknown', faults: [], effects, sentences }
   }
-  if (count === 0 && isHalvedWithoutOneFault)
+  if (count === 0 && context.needsSomeFault)
     return { state: 'unknown', faults, effects, sentences: unclear('why.faultsUnclear') }
   const needed = neededMoves(blame, run)
   // The faults were tested with every intervention in place, so they are enough alone only if none of those is needed.
@@ -119,7 +110,7 @@ export function blameStatement<R>(
   if (hasCompany && acting.length > 0 && reports.every(({ fault }) => plainLinkIds(run).has(fault)))
     return { state: 'no-fault', faults: [], effects, sentences: others }
   if (count === 0) return { state: 'no-fault', faults, effects, sentences: [textFor('why.no-fault')] }
-  if (isOneSlowRequest && count > 1)
+  if (context.isOneSlowRequest && count > 1)
     return { state: 'unknown', faults: [], effects, sentences: [textFor('why.slight')] }
   const company =
     needed === null
@@ -129,13 +120,12 @@ export function blameStatement<R>(
         : []
   const found = relationOf(blame)
   const relation = found === 'either' && hasCompany ? 'several' : found
-  const state = relation === 'together' && effectsAddUp ? 'several' : relation
-  // Only a re-run without a fault shows that it has contributed. Each set is known to suffice, though.
-  const contributes = (id: string): boolean =>
-    without.some(({ fault, share = 1 }) => fault === id && share < contributingShareMax)
-  if (relation === 'several' && !faults.every(contributes)) {
-    const isShown = faults.some(contributes)
-    const named = reports.filter(({ fault }) => (isShown ? contributes(fault) : sets[0]!.includes(fault)))
+  const state = relation === 'together' && context.effectsAddUp ? 'several' : relation
+  const contributing = reports.filter(({ fault }) => contributes(blame, fault))
+  if (relation === 'several' && contributing.length < count) {
+    const isShown = contributing.length > 0
+    // Each set is known to suffice.
+    const named = isShown ? contributing : reports.filter(({ fault }) => sets[0]!.includes(fault))
     const sentence = textFor(isShown ? 'why.several.one' : 'why.several.enough', {
       faults: faultList(named, run),
     })
@@ -157,6 +147,11 @@ export function blameStatement<R>(
       ? [textFor('why.withMoves', { faults: names, moves: textList(needed) })]
       : [textFor(key, { faults: names, sets: sets.length }), ...company]
   return { state, faults, effects, sentences }
+}
+
+/** Only a re-run without a fault shows that it has contributed. */
+export function contributes({ without = [] }: Blame<unknown>, id: string): boolean {
+  return without.some(({ fault, share = 1 }) => fault === id && share < contributingShareMax)
 }
 
 /** The names of the interventions that the harm needs. Null if that is unknown, or if a name could give away a lab's secret. */
@@ -224,21 +219,13 @@ export function faultList(
   { experiment, measures, narratedEvents }: MeasuredRun,
   conjunction: 'and' | 'or' = 'and',
 ): CatalogueText {
-  const joined = (texts: readonly CatalogueText[], lastKey: string): CatalogueText =>
-    texts.reduce((first, second, i) =>
-      textFor(i === texts.length - 1 ? lastKey : 'story.list', { first, second }),
-    )
-  if (reports.length <= namedMax)
-    return joined(
-      reports.map((report) =>
-        faultName(report, measures.faults, faultRoles(experiment, narratedEvents, report)),
-      ),
-      conjunction === 'or' ? 'comparison.or' : 'story.list.last',
-    )
+  const nameOf = (report: FaultReport): CatalogueText =>
+    faultName(report, measures.faults, faultRoles(experiment, narratedEvents, report))
+  if (reports.length <= namedMax) return textList(reports.map(nameOf), conjunction)
   const kinds = [...new Set(reports.map(({ kind }) => kind))].map((kind) => textFor(`fault.kind.${kind}`))
   return textFor(conjunction === 'or' ? 'why.faults.any' : 'why.faults', {
     count: reports.length,
-    kinds: joined(kinds, 'story.list'),
+    kinds: commaList(kinds),
   })
 }
 

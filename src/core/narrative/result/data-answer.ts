@@ -96,12 +96,8 @@ export const dataRules: readonly Rule<Findings, Statement>[] = [
         found.violated.some(({ check }) => check === id),
       )
       const [detail, failure] = [violationText(found)!, invariant && checkFailure(invariant, found.info)]
-      return counted(
-        'wrong',
-        'stale',
-        consistency.staleReads,
-        failure ? textFor('data.also', { detail, failure }) : detail,
-      )
+      const both = failure ? textFor('data.also', { detail, failure }) : detail
+      return counted('wrong', 'stale', consistency.staleReads, both)
     },
   },
   {
@@ -157,22 +153,15 @@ export const dataRules: readonly Rule<Findings, Statement>[] = [
       if (unreadKeys.length > 0)
         return counted('unknown', 'unread.atLeast', unreadKeys.length, textFor('data.unread.detail'))
       const keys = unaskedKeys(found)
-      if (keys.length === 0) return null
-      return counted(
-        'unknown',
-        'unread',
-        keys.length,
-        textFor('data.unread.outside', { keys: commaList(keys) }),
-      )
+      const detail = textFor('data.unread.outside', { keys: commaList(keys) })
+      return keys.length === 0 ? null : counted('unknown', 'unread', keys.length, detail)
     },
   },
   {
     id: 'held-so-far',
     apply({ made, pending, info }) {
       if (pending.length === 0) return null
-      const names = pending
-        .map(({ check }) => checkName(check, info))
-        .reduce((first, second) => textFor('story.list', { first, second }))
+      const names = commaList(pending.map(({ check }) => checkName(check, info)))
       return {
         ...counted('safe', 'heldSoFar', made.length, textFor('data.heldSoFar.detail', { names })),
         count: 0,

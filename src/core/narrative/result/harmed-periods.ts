@@ -1,8 +1,8 @@
 /** Finds the periods of a run in which clients lost time. A period lasts from one move to the next. */
-import { greatest, max, min } from 'd3-array'
+import { greatest } from 'd3-array'
 import { harmOf } from '../../measure/account/harm.ts'
 import { requestParts, timeByReason, totalClientUs, type LostPart } from '../../measure/account/lost-parts.ts'
-import { common, countBefore, overlapUs, type Span } from '../../measure/availability/spans.ts'
+import { common, countBefore, extentOf, overlapUs, type Span } from '../../measure/availability/spans.ts'
 import { moveGroups, type MoveGroup, type RunWithMoves } from '../period-moves.ts'
 
 export interface HarmedPeriod extends Span, MoveGroup {
@@ -50,11 +50,7 @@ export function harmedPeriods(run: RunWithMoves, runEndUs: number): HarmedPeriod
     const within = (partsIn: readonly LostPart[][]) =>
       partsIn[period.number]!.filter((part) => timeWithin([part], period) > 0)
     const parts = [within(lossesIn), within(waitsIn)].find(({ length }) => length > 0) ?? [period]
-    const extent = {
-      fromUs: min<Span, number>(parts, (part) => part.fromUs)!,
-      untilUs: max<Span, number>(parts, (part) => part.untilUs)!,
-    }
-    return { ...period, isWorst: period === worstPeriod, lost: common(period, extent) }
+    return { ...period, isWorst: period === worstPeriod, lost: common(period, extentOf(parts)) }
   })
 }
 

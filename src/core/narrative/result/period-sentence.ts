@@ -8,6 +8,7 @@ import { common, overlapping, overlapUs, type Span } from '../../measure/availab
 import type { FaultReport, Measures } from '../../measure/measures.ts'
 import { blockedSources, type WaitChain } from '../../model/results/wait-chain.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import { inSeconds } from '../../text/seconds.ts'
 import { chainText } from '../wait-text.ts'
 import { lackFact, isStopped, type Fact, type RecordedRun, type Situation } from './lack-text.ts'
 import { leaderFacts } from './leader-text.ts'
@@ -26,8 +27,15 @@ type Example = Situation & Pick<StatedWait, 'client' | 'seq' | 'share'>
 /** A wait with more kinds of obstacle takes three lines, and is left out. */
 const obstacleKindsMax = 2
 
-/** A request can wait through several periods, and be sampled in only one. If this has no wait, one from `around` is quoted. */
-export function periodSentences(period: Span, run: RecordedRun, around = period): PeriodSentences {
+/**
+ * A request can wait through several periods, and be sampled in only one. If this has no wait, one from `around` is quoted.
+ * What the leaders did repeatedly is counted in `whole`.
+ */
+export function periodSentences(
+  period: Span,
+  run: RecordedRun,
+  { around = period, whole = period } = {},
+): PeriodSentences {
   const examples = examplesIn(period, run.measures)
   const situations = run.measures.lostTime && examples.length > 0 ? examples : disruptedIn(period, run)
   const lack = situations[0] && lackFact(situations[0], run)
@@ -36,9 +44,9 @@ export function periodSentences(period: Span, run: RecordedRun, around = period)
   const isShown = stated?.chain && new Set(obstacles).size <= obstacleKindsMax
   const wait = isShown ? statedWait(stated, stated.chain) : null
   return {
-    facts: [...(lack ? [lack] : []), ...leaderFacts(period, situations, run)],
+    facts: [...(lack ? [lack] : []), ...leaderFacts(whole, situations, run)],
     wait,
-    quoted: wait === null ? [] : [quoted(wait)],
+    quoted: wait === null ? [] : [textFor('why.wait', { text: wait.text, time: inSeconds(wait.atUs, 2) })],
   }
 }
 
@@ -87,9 +95,4 @@ function statedWait({ client, seq, atUs, share }: Example, chain: WaitChain): St
   const { kind, rule } = chain.at(-1)!
   const sources = blockedSources(chain).map(({ node, obstacle }) => ({ node, obstacle }))
   return { node: chain[0]!.node, text: chainText(chain), sources, kind, rule, client, seq, atUs, share }
-}
-
-function quoted({ text, atUs }: StatedWait): CatalogueText {
-  const time = textFor('story.seconds', { value: (atUs / 1_000_000).toFixed(2) })
-  return textFor('why.wait', { text, time })
 }

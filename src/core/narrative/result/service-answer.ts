@@ -1,6 +1,7 @@
 /** Answers "Were clients served?": first the run's time lost, then its harm, and then the counts of its requests. */
+import { sum } from 'd3-array'
 import { meanOver } from '../../measure/account/curve.ts'
-import { harmOf, type Harm } from '../../measure/account/harm.ts'
+import { harmOf, strandedOf, type Harm } from '../../measure/account/harm.ts'
 import { shortestOutageUs } from '../../measure/account/outages.ts'
 import {
   countsAtEnd,
@@ -21,6 +22,7 @@ import { systemProtocol } from '../../protocol/_external/system-manifest.ts'
 import { duration, percent } from '../../protocol/_parts/key-figure.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import { inSeconds, secondsText } from '../../text/seconds.ts'
 import { longestWaitSeconds } from '../../trace/processor-waits.ts'
 import { nameList, textList } from '../name-list.ts'
 import { readerSentence } from '../own-client-name.ts'
@@ -113,7 +115,7 @@ export function serviceAnswer({
     harm,
     ...(outage && { outage }),
     period: worst && { fromUs: worst.fromUs, untilUs: worst.untilUs, isOpen: worst.isOpen },
-    clients: worst?.stranded?.clients ?? [],
+    clients: (measures && strandedOf(measures)?.clients) ?? [],
     ...(measures?.processorWaits && { excused: measures.processorWaits.excused }),
   }
 }
@@ -144,27 +146,23 @@ function statementOf(
 
 /** The harm, then what else went wrong, the requests, and this computer's part. */
 function harmStatement(run: MeasuredService, harm: Harm): Statement {
-  const { requests, outages, worst, processorWaits, processorWaitMs = 0 } = run
+  const { requests, outages, processorWaits, processorWaitMs = 0 } = run
   const isOutage = harm.kind === 'outage'
   const hasFailed = failedCount(requests) > 0
   const isSlow =
     harm.kind === 'any' && !hasFailed && outcomesOf(requests).slow > 0 && singledOutKind(requests) === null
-  const waitsLonger = isOutage && (worst!.stranded?.us ?? 0) > longerWaitFactor * lengthUs(harm)
+  const waitsLonger = isOutage && (strandedOf(run)?.us ?? 0) > longerWaitFactor * lengthUs(harm)
   const stalls = { seconds: longestWaitSeconds(processorWaitMs), count: processorWaits?.excused ?? 0 }
   const end = !run.isRunning && endsWithoutService(run) && isHarm(outages.at(-1)!, harm) ? 'down' : 'up'
+  const isPause = !hasFailed && !outages.at(-1)?.isOpen
   return {
-    state: isOutage
-      ? hasFailed || outages.at(-1)!.isOpen
-        ? 'outage'
-        : 'paused'
-      : isSlow
-        ? 'slow'
-        : 'partial',
+    state: isOutage ? (isPause ? 'paused' : 'outage') : isSlow ? 'slow' : 'partial',
     lead: textFor('service.lost', { time: seconds(1000 * run.lostMs!), end: run.lostMs ? end : 'none' }),
     detail: joined([
       ...harmTexts(run, harm),
       ...(waitsLonger ? [strandedText(run)] : []),
       ...otherHarms(run, harm),
+      ...(isOutage && !run.isRunning ? lossBeside(run) : []),
       tallyOf(run, isOutage ? null : requests.refusal),
       ...(stalls.count > 0 ? [textFor('service.excused', stalls)] : []),
     ]),
@@ -201,6 +199,14 @@ function otherHarms(run: MeasuredService, harm: Harm): CatalogueText[] {
     ...outages.filter(({ isOpen }) => isOpen).map((outage) => outageText(outage, run)),
     ...(unserved ? [unservedText(spans.filter((span) => whom(span) === whom(unserved)))] : []),
   ]
+}
+
+/** The time lost outside the outages, if the lead's figure would otherwise seem to contradict them. */
+function lossBeside({ lostMs, outages }: Measures): CatalogueText[] {
+  const [lostUs, outageUs] = [1000 * lostMs!, sum(outages, lengthUs)]
+  const time = secondsText(lostUs - outageUs, 2)
+  const isSame = Number(time) <= 0 || secondsText(lostUs, 1) === secondsText(outageUs, 1)
+  return isSame ? [] : [textFor('service.lossBeside', { time, count: outages.length })]
 }
 
 function endedText(outages: readonly Span[], place: string): CatalogueText {
@@ -245,7 +251,7 @@ function noneSucceeded({ requests }: Measures): CatalogueText[] {
 
 /** `from 2.00 to 4.66 s`, as exact as the table of periods. */
 function periodsOf(spans: readonly Span[], key = 'service.period'): CatalogueText {
-  const exact = (us: number): string => (us / 1_000_000).toFixed(2)
+  const exact = (us: number): string => secondsText(us, 2)
   return textList(spans.map((span) => textFor(key, { from: exact(span.fromUs), until: exact(span.untilUs) })))
 }
 
@@ -289,14 +295,10 @@ function withReasons(part: CatalogueText, requests: Requests, refusal: string | 
     .reduce((first, second) => textFor('service.count.either', { first, second }))
   const count = rejectedCount(requests)
   const areOnlySome = count > 0 && count < outcomesOf(requests).refused
-  return textFor(areOnlySome ? 'service.count.someReasons' : 'service.count.reasons', {
-    part,
-    reasons,
-    count,
-  })
+  return textFor(`service.count.${areOnlySome ? 'someReasons' : 'reasons'}`, { part, reasons, count })
 }
 
 /** `0.6 s`; in milliseconds only if that would be less than 0.1 s. */
 export function seconds(us: number): CatalogueText {
-  return us < 100_000 ? duration(us) : textFor('story.seconds', { value: (us / 1_000_000).toFixed(1) })
+  return us < 100_000 ? duration(us) : inSeconds(us, 1)
 }

@@ -53,7 +53,7 @@ export function serviceBlame(
     hasMechanism,
     effectsAddUp:
       !isOutage && shares.some(({ fault, share }) => share > 0 && blame.sets.flat().includes(fault)),
-    isHalvedWithoutOneFault: !isOutage && shares.some(({ share }) => share < 1 / 2),
+    needsSomeFault: !isOutage && shares.some(({ share }) => share < 1 / 2),
     isOneSlowRequest: service.state === 'slow' && countsAtEnd(service).missed === 1,
     active: faultsDuring(run.measures, harm),
     // The harm can begin with a request that was sent before the fault. By its deadline, it has begun.

@@ -4,14 +4,14 @@
  */
 import { extentOf } from '../../measure/account/harm.ts'
 import { common, isMostlyIn, type Span } from '../../measure/availability/spans.ts'
-import type { FaultReport } from '../../measure/measures.ts'
+import type { FaultReport, Measures } from '../../measure/measures.ts'
 import { stopsAllMessages } from '../../model/results/wait-chain.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { secondsText } from '../../text/seconds.ts'
 import { wasSandbox } from '../../workload/workload.ts'
 import { faultRoles, faultTitle } from '../fault-name.ts'
 import type { MeasuredRun } from '../key-figures/figure-source.ts'
-import { textList } from '../name-list.ts'
+import { commaList, textList } from '../name-list.ts'
 import type { MoveGroup, RunWithMoves } from '../period-moves.ts'
 import { faultList, faultsBefore, type BlameStatement } from './blame-statement.ts'
 import { ruleFacts, settingFacts } from './harm-facts.ts'
@@ -27,14 +27,14 @@ export type ExplainedRun = MeasuredRun & Pick<RunWithMoves, 'events'>
 
 export type ServiceWhy = BlameStatement & Pick<WhyAnswer, 'rule' | 'cause' | 'wait' | 'hasMechanism'>
 
-/** More faults, moves or other periods than this are counted. */
-const namedMax = { faults: 5, moves: 3, periods: 1 }
+/** More faults or moves than this are counted. */
+const namedMax = { faults: 5, moves: 3 }
 
 export function serviceWhy(run: ExplainedRun, service: ServiceAnswer): ServiceWhy {
   const harm = service.harm!
   const [periods, extent] = [harmedPeriods(run, run.endUs), extentOf(harm, run.measures)]
   const period = periods.find(({ isWorst }) => isWorst) ?? { ...harm, moves: [] }
-  const recorded = periodSentences(common(period, harm), run, harm)
+  const recorded = periodSentences(common(period, harm), run, { around: harm })
   const [first] = recorded.facts
   const { bug, statement, circumstances, isTested } = serviceBlame(run, service, first !== undefined)
 
@@ -53,14 +53,15 @@ export function serviceWhy(run: ExplainedRun, service: ServiceAnswer): ServiceWh
   const inForce = (needsNoFault ? [] : faultsBefore(run, Math.min(period.untilUs, harm.untilUs))).filter(
     ({ fromUs, untilUs }) => fromUs >= period.fromUs || (untilUs ?? Infinity) > period.fromUs,
   )
-  const unsaid = inForce.filter(
-    (report) => !(isBlamed && statement.faults.includes(report.fault)) && !isToldBy(facts, report),
-  )
   const lasting = actingBefore(run, period.fromUs - 1).filter(isLasting)
   // A harm that was under way did not come after the period's moves.
   const isUnderWay = harm.fromUs + 1000 * run.measures.deadlineMs < period.fromUs
   const leads = mechanism.length + blame.length === 0
   const after = isBlamed || isUnderWay ? [] : otherMoves(period, leads)
+  // A crash lasts until its node is back, but the move that ended it says so itself.
+  const ended = run.measures.faults.filter((one) => one.untilUs === period.fromUs && one.fromUs < one.untilUs)
+  const said = isBlamed ? statement.faults : after.length > 0 ? ended.map(({ fault }) => fault) : []
+  const unsaid = inForce.filter((report) => !said.includes(report.fault) && !isToldBy(facts, report))
   const place = leads && after.length === 0 ? 'lead' : unsaid.length < inForce.length ? 'also' : 'only'
   const sentences = [
     ...(leads ? after : [...mechanism, ...blame]),
@@ -70,7 +71,7 @@ export function serviceWhy(run: ExplainedRun, service: ServiceAnswer): ServiceWh
     ...quoted,
   ]
   if (sentences.length === 0) sentences.push(textFor('why.unknown'))
-  sentences.push(...otherPeriods(periods, extent), ...(isBlamed || bug ? [] : ruleFacts(circumstances)))
+  sentences.push(...otherPeriods(periods, extent, run), ...(isBlamed || bug ? [] : ruleFacts(circumstances)))
   if (!wasSandbox(run.experiment)) sentences.push(...settingFacts(circumstances, harm.untilUs, sentences))
   if (statement.faults.length === 0 && run.measures.processorWaits) sentences.push(textFor('why.stalled'))
   return {
@@ -111,23 +112,33 @@ function otherMoves({ moves, fromUs }: MoveGroup, leads: boolean): CatalogueText
   return others.length === 0 ? [] : [textFor('why.after', { ...values, moves: movesText(others) })]
 }
 
-function otherPeriods(periods: readonly HarmedPeriod[], harm: Span): CatalogueText[] {
-  const others = periods.filter(({ isWorst, lost }) => !isWorst && !isMostlyIn(lost, harm))
-  if (others.length > namedMax.periods) return [textFor('why.otherPeriods', { count: others.length })]
-  return others.map(({ number, lost, moves }) => {
-    const [from, until] = [secondsText(lost.fromUs, 1), secondsText(lost.untilUs, 1)]
-    const time = textFor(from === until ? 'why.otherPeriod.at' : 'why.otherPeriod.during', { from, until })
-    return textFor('why.otherPeriod', {
-      time,
-      moves: number === 0 ? textFor('why.otherPeriod.start') : movesText(moves),
-    })
-  })
+/** The losses that began in other periods. Each lasts through the later periods in which it only goes on. */
+function otherPeriods(periods: readonly HarmedPeriod[], harm: Span, run: ExplainedRun): CatalogueText[] {
+  const begun = periods.filter((period) => period.isWorst || beginsLoss(period, run.measures))
+  const others = begun.filter(({ isWorst, lost }) => !isWorst && !isMostlyIn(lost, harm))
+  if (others.length > 1) return [textFor('why.otherPeriods', { count: others.length })]
+  if (others.length === 0) return []
+  const { number, lost, moves } = others[0]!
+  const next = begun.find((one) => one.number > number)?.number ?? Infinity
+  const { untilUs } = periods.findLast((one) => one.number < next)!.lost
+  const lastUs = lost.fromUs < harm.fromUs ? Math.min(untilUs, harm.fromUs) : untilUs
+  const [from, until] = [secondsText(lost.fromUs, 1), secondsText(lastUs, 1)]
+  const time = textFor(from === until ? 'why.otherPeriod.at' : 'why.otherPeriod.during', { from, until })
+  const named = number === 0 ? textFor('why.otherPeriod.start') : movesText(moves)
+  return [textFor('why.otherPeriod', { time, moves: named })]
 }
 
-function movesText(moves: MoveGroup['moves']): CatalogueText {
+/** Whether all clients were served before its move, or a fault lowered the curve, which it may do a deadline earlier. */
+function beginsLoss({ fromUs, untilUs, moves }: HarmedPeriod, { curves, deadlineMs }: Measures): boolean {
+  const steps = (curves?.served ?? []).map((step) => ({ atUs: step.fromUs, value: step.value ?? 1 }))
+  const falls = steps.filter(({ value }, i) => value < (steps[i - 1]?.value ?? 1))
+  if (moves.some(({ fault }) => fault))
+    return falls.some(({ atUs }) => fromUs - 1000 * deadlineMs <= atUs && atUs < untilUs)
+  return (steps.findLast(({ atUs }) => atUs < fromUs)?.value ?? 1) === 1
+}
+
+function movesText(moves: MoveGroup['moves']): CatalogueText | string {
   const names = moves.slice(0, namedMax.moves).map(({ name }) => name())
   const count = moves.length - names.length
-  return [...names, ...(count > 0 ? [textFor('steps.name.more', { count })] : [])].reduce((first, second) =>
-    textFor('story.list', { first, second }),
-  )
+  return commaList([...names, ...(count > 0 ? [textFor('steps.name.more', { count })] : [])])
 }

@@ -11,6 +11,7 @@ import { readerSentence } from '../own-client-name.ts'
 import type { MeasuredRun } from '../key-figures/figure-source.ts'
 import {
   blameStatement,
+  contributes,
   faultsBefore,
   faultSentences,
   type BlameStatement,
@@ -54,12 +55,16 @@ function explanation(run: ExplainedRun, { data, service }: Pick<Result, 'data' |
   const episode = episodeStatement(measures, verdicts ?? [])
   if (episode !== null) return answerOf(null, episode)
   if (data.state === 'lost' || data.state === 'wrong') {
-    const violatedUs = verdicts?.find(({ check }) => check === data.checks[0])?.atUs ?? Infinity
+    const { atUs = Infinity, kind } = verdicts?.find(({ check }) => check === data.checks[0]) ?? {}
+    if (isRealSystem) return answerOf(null, systemDataStatement(measures, data.state, atUs))
     // A node reports a discarded write at once, whereas a check may see it late or never.
     const discard = run.events.find((event) => event.kind === 'noted' && event.note.kind === 'overwritten')
     const discardedUs = data.state === 'lost' ? (discard?.timeUs ?? Infinity) : Infinity
-    if (!isRealSystem) return dataExplanation(run, data, Math.min(violatedUs, discardedUs, run.endUs))
-    return answerOf(null, systemDataStatement(measures, data.state, violatedUs))
+    const untilUs = Math.min(atUs, discardedUs, run.endUs)
+    // A stale read may come long before the loss that the answer counts.
+    const isSame = data.state === 'wrong' || (untilUs === atUs && kind === 'lost-write')
+    const isDiscarded = data.count === measures.consistency.overwrittenWrites
+    return dataExplanation(run, data, untilUs, isSame ? untilUs : isDiscarded ? discardedUs : Infinity)
   }
   const diedUs = verdicts?.find(({ kind }) => kind === 'node-died')?.atUs
   if (diedUs !== undefined) return answerOf(null, systemDeathStatement(measures, diedUs))
@@ -72,20 +77,23 @@ function explanation(run: ExplainedRun, { data, service }: Pick<Result, 'data' |
   return { ...answerOf(null, statement), rule, cause, wait, hasMechanism }
 }
 
-function dataExplanation(run: MeasuredRun, data: DataAnswer, untilUs: number): Explanation {
+/** `untilUs` is the time of the violation, and `shownUs` that by which the answer's damage had surely shown. */
+function dataExplanation(run: MeasuredRun, data: DataAnswer, untilUs: number, shownUs: number): Explanation {
   const found = run.measures.dataBlame ?? inferredBlame(dataSuspects(run.measures))
-  // Only a re-run can show that a later fault has added to the damage.
-  const isLater = (id: string): boolean =>
-    run.measures.faults.some(({ fault, fromUs }) => fault === id && fromUs > untilUs)
+  // A fault that began after the damage first showed is not its cause. Only a re-run can show that it has added to it.
+  const [lastUs, ids] = [found.method === 'rerun' ? shownUs : untilUs, found.sets.flat()]
+  const later = run.measures.faults.filter(({ fault, fromUs }) => fromUs > lastUs && ids.includes(fault))
+  const sets = found.sets.filter((set) => !later.some(({ fault }) => set.includes(fault)))
   const { twinSeed: _, ...untested } = found
-  const blame =
-    found.method === 'inferred' && found.sets.flat().some(isLater) ? { ...untested, sets: [] } : found
+  const blame = later.length === 0 ? found : { ...untested, sets }
+  const adding = later.filter(({ fault }) => contributes(found, fault))
+  const added = faultSentences('why.added', adding, run)
   const outcomeOf = ({ count }: DataRemainder): Outcome => {
     if (count === 0) return { name: `${data.state}.none`, isGone: true }
     return count < data.count ? { name: 'fewer', values: { count, total: data.count } } : { name: data.state }
   }
   const isTested = blame.method === 'rerun' || blame.twinSeed !== undefined
-  const damage = { run, data, blamed: isTested ? blame.sets.flat() : null }
+  const damage = { run, data, blamed: isTested ? ids : null }
   const circumstances = { run, blame, rulesOff: switchedOff(run, { fromUs: untilUs, untilUs }) }
   const mechanism = withMissedWrite(
     firstStatement(rerunRules, circumstances) ?? firstStatement(damageRules, damage),
@@ -97,7 +105,8 @@ function dataExplanation(run: MeasuredRun, data: DataAnswer, untilUs: number): E
   const inForce = faultSentences('why.before', faultsBefore(run, untilUs), run)
   const statement = blameStatement(named, outcomeOf, run, {
     hasMechanism: mechanism !== null,
-    inForce,
+    inForce: sets.length === 0 ? [...inForce, ...added] : inForce,
+    needsSomeFault: sets.length < found.sets.length,
     untilUs,
   })
   if (wasSandbox(run.experiment)) {
@@ -108,7 +117,7 @@ function dataExplanation(run: MeasuredRun, data: DataAnswer, untilUs: number): E
   const isUnexplained = mechanism === null && statement.state === 'unknown' && facts.length > 0
   const sentences = isUnexplained
     ? [...facts, textFor('why.ruleOff.untested'), ...inForce]
-    : [...statement.sentences, ...besideTwin(circumstances), ...facts]
+    : [...statement.sentences, ...(sets.length > 0 ? added : []), ...besideTwin(circumstances), ...facts]
   const settings = settingFacts(circumstances, untilUs, sentences)
   return answerOf(mechanism, { ...statement, sentences }, settings)
 }

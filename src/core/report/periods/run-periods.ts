@@ -10,11 +10,15 @@
  *
  * A single request is one that the user or a script has sent, and not the workload. It is listed by itself in its period.
  */
-import type { Span } from '../../measure/availability/spans.ts'
+import { areaIn } from '../../measure/account/curve.ts'
+import { harmOf } from '../../measure/account/harm.ts'
+import { isMostlyOutage } from '../../measure/account/worst-period.ts'
+import { common, longestOf, overlapping, type Span } from '../../measure/availability/spans.ts'
 import type { FaultAction } from '../../model/fault.ts'
 import { dataAnswer } from '../../narrative/result/data-answer.ts'
 import { readerSentence } from '../../narrative/own-client-name.ts'
-import { harmedPeriods } from '../../narrative/result/harmed-periods.ts'
+import { harmedPeriods, type HarmedPeriod } from '../../narrative/result/harmed-periods.ts'
+import type { RecordedRun } from '../../narrative/result/lack-text.ts'
 import { periodSentences } from '../../narrative/result/period-sentence.ts'
 import { moveGroups, type PeriodMove } from '../../narrative/period-moves.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
@@ -107,12 +111,12 @@ export function periodsOf(run: DividedRun): RunPeriod[] {
 export function worstFirst<S extends Pick<RunPeriod, 'requests' | 'data'> & Partial<RunPeriod>>(
   periods: readonly S[],
 ): S[] {
-  const harmOf = ({ requests, data, cluster = [] }: S): number => {
+  const sizeOf = ({ requests, data, cluster = [] }: S): number => {
     const missedCount = requests.slow + requests.unanswered + requests.refused
     const tieBreaker = cluster.length > 0 ? clusterChangeHarm : 0
     return damageOf(data) + missedCount + requests.waiting.length + tieBreaker
   }
-  return periods.toReversed().sort((a, b) => harmOf(b) - harmOf(a))
+  return periods.toReversed().sort((a, b) => sizeOf(b) - sizeOf(a))
 }
 
 /** By the period's number. A period that has the same facts as the one before refers to the first with those. */
@@ -121,7 +125,7 @@ function reasonsOf(run: DividedRun, endUs: number): Map<number, CatalogueText[]>
   const recorded = { ...run, info: protocolInfoOf(run.experiment) }
   let first = { number: 0, lead: '' }
   for (const period of run.measures.lostTime === undefined ? [] : harmedPeriods(run, endUs)) {
-    const { facts, quoted } = periodSentences(period, recorded)
+    const { facts, quoted } = periodSentences(explainedIn(period, recorded), recorded, { whole: period })
     const lead = JSON.stringify(facts.map(({ text }) => text))
     const isSame = facts.length > 0 && reasons.has(period.number - 1) && first.lead === lead
     if (!isSame) first = { number: period.number, lead }
@@ -134,6 +138,20 @@ function reasonsOf(run: DividedRun, endUs: number): Map<number, CatalogueText[]>
     )
   }
   return reasons
+}
+
+/**
+ * The part of a period that its row explains: the run's harm, as in "Why?". In another period it is the longest outage, if
+ * that would be its harm and the trace says what the cluster lacked then.
+ */
+function explainedIn(period: HarmedPeriod, run: RecordedRun): Span {
+  const { outages, curves } = run.measures
+  if (period.isWorst) return common(period, harmOf(run.measures)!)
+  const { lostUs } = areaIn(curves?.served ?? [], period)
+  const outage = longestOf(overlapping(outages, period))
+  if (!outage || !isMostlyOutage({ ...period, lostUs }, outages)) return period
+  const span = common(period, outage)
+  return periodSentences(span, run).facts.length > 0 ? span : period
 }
 
 /** All rows with their counts. If there are too many periods, they are counted once to find the worst, and again when folded. */

@@ -7,6 +7,7 @@ import type { ListedMiss } from '../../measure/availability/request-log.ts'
 import type { LostPart } from '../../measure/account/lost-parts.ts'
 import type { Span } from '../../measure/availability/spans.ts'
 import type { Measures } from '../../measure/measures.ts'
+import { strandedOf } from '../../measure/account/harm.ts'
 import { toneOfOutage } from '../../narrative/result/result-text.ts'
 import { seconds } from '../../narrative/result/service-answer.ts'
 import { textFor } from '../../text/catalogue-text.ts'
@@ -404,7 +405,7 @@ function annotations(
       x !== null && label(`toned haloed tone-${tone}${tone === 'unknown' ? '' : ' strong'}`, x, y - 6, text),
     ]
   }
-  const { clients = [], us = 0 } = worst?.stranded ?? {}
+  const { clients = [], us = 0 } = strandedOf(measures) ?? {}
   const scale = peak === null ? '' : peakText(peak, frame)
   const outage = (span: Span): Content =>
     bracket(
