@@ -6,9 +6,7 @@ import { faultBudgetKinds } from '../core/model/results/budget.ts'
 import { generatorVersions } from '../core/model/settings/generator.ts'
 import { languages, type Language } from '../core/text/language.ts'
 import { problemAt, textFor } from '../core/text/catalogue-text.ts'
-import type { CampaignQueue } from '../tools/queue/redis/queue.ts'
 import { choiceOf, milliseconds } from './option-values.ts'
-import { warn } from './output/notice.ts'
 import type { Terminal } from './output/terminal.ts'
 
 /** The context of a command; `end` receives its exit code. */
@@ -18,6 +16,11 @@ export interface CommandContext {
   readonly signal: AbortSignal | undefined
   readonly end: (code: number) => void
 }
+
+type AddCommands = (context: CommandContext) => void | Promise<void>
+
+/** The names of some commands, and how to load the function that declares them. */
+export type CommandGroup = readonly [names: readonly string[], load: () => AddCommands | Promise<AddCommands>]
 
 export function budgetOption(): Option {
   return new Option('--budget <label>', 'help.common.budget').choices(faultBudgetKinds)
@@ -61,15 +64,4 @@ export function validateWorkers(workers: number | undefined): number | undefined
   if (workers !== undefined && !(Number.isInteger(workers) && workers >= 1 && workers <= 256))
     throw new UserError(problemAt('--workers', textFor('campaigns.workersOutOfRange', { workers })))
   return workers
-}
-
-/** Connects to the Redis server of `--queue`. The queue module is imported on demand. */
-export async function connectQueue(
-  address: string,
-  language: Language,
-  terminal: Terminal,
-  signal: AbortSignal | undefined,
-): Promise<CampaignQueue> {
-  const { openQueue } = await import('../tools/queue/redis/queue.ts')
-  return openQueue(address, (sentence) => warn(terminal, sentence, language), signal)
 }

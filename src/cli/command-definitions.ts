@@ -10,9 +10,7 @@ import { Option, type Command } from 'commander'
 import { driverKinds } from '../contract/guard/experiment-guard.ts'
 import { reportFormats } from '../contract/run.ts'
 import { parseSeeds, type Seeds } from '../contract/seed-range.ts'
-import { systemNemeses } from '../core/model/external/system-nemesis.ts'
 import { workloadIds } from '../core/model/operation.ts'
-import { systemWorkloads } from '../core/model/external/system-bounds.ts'
 import type { Language } from '../core/text/language.ts'
 import {
   budgetOption,
@@ -23,11 +21,14 @@ import {
   verboseOption,
   type CommandContext,
 } from './command-context.ts'
-import { choiceOf, collect, listOf, numeric, percent, seconds, seedCount } from './option-values.ts'
+import { collect, listOf, numeric, percent, seconds, seedCount } from './option-values.ts'
 import type { StormOptions } from './protocols/storm-commands.ts'
+import { variantOf } from './tools.ts'
 
-export function addRunCommand({ program, terminal, signal, end }: CommandContext): void {
-  program
+export function addRunCommand(context: CommandContext): void {
+  const { program, terminal, signal, end } = context
+  const variant = variantOf('run')
+  const run = program
     .command('run')
     .argument('[experiment]', 'help.common.experiment')
     .addOption(new Option('--driver <driver>', 'help.run.driver').choices(driverKinds))
@@ -41,36 +42,18 @@ export function addRunCommand({ program, terminal, signal, end }: CommandContext
     .option('--by-meaning', 'help.common.byMeaning')
     .addOption(new Option('--by-name', 'help.common.byName').conflicts('byMeaning'))
     .option('--keep-databases <folder>', 'help.run.keepDatabases')
-    .option('--system <file>', 'help.run.system')
-    .addOption(new Option('--workload <name>', 'help.run.workload').choices(systemWorkloads))
-    .option(
-      '--nemesis <faults>',
-      'help.run.nemesis',
-      listOf((name) => choiceOf(name, systemNemeses)),
-    )
-    .option('--endpoints <urls>', 'help.run.endpoints')
-    .option('--user <name[:password]>', 'help.run.user')
+  variant?.addOptions(run)
+  run
     .addOption(budgetOption())
     .addOption(deadlineOption())
     .addOption(verboseOption())
     .option('-o, --out <file>', 'help.common.out')
     .option('--json', 'help.common.json')
     .action(async (source: string | undefined, options: Omit<RunCommand, 'source'>) => {
+      const code = (await variant?.run(source, run, context)) ?? null
+      if (code !== null) return end(code)
       const { runCommand } = await import('./run/run-command.ts')
       end(await runCommand({ source, ...options }, terminal, signal))
-    })
-}
-
-export function addSystemCommand({ program, terminal, signal, end }: CommandContext): void {
-  program
-    .command('system')
-    .command('check')
-    .argument('<file>', 'help.systemCheck.file')
-    .option('--set <setting=value>', 'help.systemCheck.set', collect, [])
-    .action(async (path: string, _: unknown, command: Command) => {
-      const options = command.optsWithGlobals<{ readonly set: string[]; readonly language: Language }>()
-      const { systemCheckCommand } = await import('../tools/systems/cli/system-check-command.ts')
-      end(await systemCheckCommand({ path, ...options }, terminal, signal))
     })
 }
 

@@ -6,7 +6,7 @@ import { formatText } from '../core/text/format.ts'
 import { diskReadProblem } from '../platform/disk-problem.ts'
 import { provideLocales } from '../platform/node/locales.ts'
 import { appVersion } from '../platform/node/shipped.ts'
-import { dataOption, languageOption, type CommandContext } from './command-context.ts'
+import { dataOption, languageOption, type CommandContext, type CommandGroup } from './command-context.ts'
 import {
   addDetectorsCommand,
   addListCommands,
@@ -16,7 +16,6 @@ import {
   addRunsCommand,
   addServeCommand,
   addStormCommands,
-  addSystemCommand,
 } from './command-definitions.ts'
 import { addHelp, commandsOf } from './command-help.ts'
 import { exitCodes } from './exit-code.ts'
@@ -24,11 +23,9 @@ import { makeLenient } from './option-values.ts'
 import { parserError } from './parser-errors.ts'
 import type { RawTerminal } from './output/terminal.ts'
 import { escapingTerminal, escapeLine, noticeText } from './output/visible-text.ts'
+import { tools } from './tools.ts'
 
 provideLocales()
-
-type AddCommands = (context: CommandContext) => void | Promise<void>
-type CommandGroup = readonly [names: readonly string[], load: () => AddCommands | Promise<AddCommands>]
 
 /** The commands, by the function that declares them. Each module is imported on demand. */
 const commandGroups: readonly CommandGroup[] = [
@@ -46,23 +43,11 @@ const commandGroups: readonly CommandGroup[] = [
   [['explore'], async () => (await import('./inspect/explore-command.ts')).addExploreCommand],
   [['recover'], async () => (await import('./inspect/recover-command.ts')).addRecoverCommand],
   [['campaign'], async () => (await import('./campaigns/campaign-command.ts')).addCampaignCommand],
-  [
-    ['campaign-worker'],
-    async () => (await import('../tools/queue/cli/campaign-worker-command.ts')).addCampaignWorkerCommand,
-  ],
   [['storms', 'storm', 'detection'], () => addStormCommands],
   [['detectors'], () => addDetectorsCommand],
   [['theory'], async () => (await import('./campaigns/theory-command.ts')).addTheoryCommand],
-  [['system'], () => addSystemCommand],
-  [
-    ['maelstrom'],
-    async () => (await import('../tools/systems/cli/maelstrom-command.ts')).addMaelstromCommand,
-  ],
-  [
-    ['models', 'check', 'convert'],
-    async () => (await import('../tools/histories/cli/check-options.ts')).addHistoryCommands,
-  ],
   [['labs'], async () => (await import('./labs/labs-command.ts')).addLabsCommand],
+  ...tools.flatMap((tool) => tool.commands),
 ]
 
 /**

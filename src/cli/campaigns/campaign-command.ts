@@ -28,13 +28,7 @@ import { formatText } from '../../core/text/format.ts'
 import { linkedText } from '../../host/experiments/experiment-link.ts'
 import { readPresets } from '../../host/presets/presets.ts'
 import { campaignLines } from './campaign-lines.ts'
-import {
-  budgetOption,
-  validateWorkers,
-  generatorOption,
-  connectQueue,
-  type CommandContext,
-} from '../command-context.ts'
+import { budgetOption, validateWorkers, generatorOption, type CommandContext } from '../command-context.ts'
 import { warnOfAmbiguousFile, warnOfIneffectiveSettings } from '../output/experiment-warning.ts'
 import { exitCodes } from '../exit-code.ts'
 import { forSettings, readExperimentSource, withOverrides } from '../run/experiment-source.ts'
@@ -46,6 +40,7 @@ import { shellCommand } from '../output/shell-command.ts'
 import { printJson, type Terminal } from '../output/terminal.ts'
 import { escapeLine } from '../output/visible-text.ts'
 import { savedRunExperiment } from '../run/saved-run-experiment.ts'
+import { tools } from '../tools.ts'
 
 interface CampaignFlags {
   readonly seeds?: Seeds
@@ -126,6 +121,8 @@ async function campaignCommand(
   if (flags.queue === undefined) return runCampaign(source, flags, { workers }, terminal, signal)
   if (workers !== undefined)
     throw new UserError(problemAt('--workers', textFor('campaigns.conflictsWithQueue')))
+  const connectQueue = tools.find((tool) => tool.connectQueue)?.connectQueue
+  if (connectQueue === undefined) throw new UserError(textFor('app.needsQueue'))
   const queue = await connectQueue(flags.queue, flags.language, terminal, signal)
   try {
     return await runCampaign(source, flags, { pool: queue.pool }, terminal, signal)

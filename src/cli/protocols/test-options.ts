@@ -1,15 +1,18 @@
 /** The options of `faultline test` and `faultline init`. */
-import { Option, type Command } from 'commander'
+import { Option } from 'commander'
 import { parseSeed, parseSeeds, type Seeds } from '../../contract/seed-range.ts'
 import { startCodeThread } from '../../host/code/code-thread.ts'
 import { pathExists } from '../../platform/node/files.ts'
 import { generatorOption, validateWorkers, type CommandContext } from '../command-context.ts'
-import type { InitCommand, SystemTemplate } from './init-command.ts'
+import type { InitCommand } from './init-command.ts'
 import { collect, numeric, seconds } from '../option-values.ts'
-import { addSystemTestOptions, systemTestOf } from '../../tools/systems/cli/system-test-options.ts'
 import type { TestCommand } from './test-command.ts'
+import { UserError } from '../../contract/user-error.ts'
+import { textFor } from '../../core/text/catalogue-text.ts'
+import { variantOf } from '../tools.ts'
 
-export function addTestCommands({ program, terminal, signal, end }: CommandContext): void {
+export function addTestCommands(context: CommandContext): void {
+  const { program, terminal, signal, end } = context
   const test = program
     .command('test')
     .argument('[protocol]', 'help.test.protocol')
@@ -26,12 +29,10 @@ export function addTestCommands({ program, terminal, signal, end }: CommandConte
     .option('--watch', 'help.test.watch')
     .option('-o, --out <file>', 'help.test.out')
     .option('--json', 'help.test.json')
-    .action(async (file: string, flags: Omit<TestCommand, 'file'> & { seed?: Seeds }, command: Command) => {
-      const ofSystem = systemTestOf(file, command)
-      if (ofSystem !== null) {
-        const { systemTestCommand } = await import('../../tools/systems/cli/system-test-command.ts')
-        return end(await systemTestCommand(ofSystem, terminal, signal))
-      }
+    .action(async (file: string | undefined, flags: Omit<TestCommand, 'file'> & { seed?: Seeds }) => {
+      const code = (await variantOf('test')?.run(file, test, context)) ?? null
+      if (code !== null) return end(code)
+      if (file === undefined) throw new UserError(textFor('adapter.nothingToTest'))
       const { seed, ...options } = flags
       validateWorkers(options.workers)
       // A file is tested in a thread, which loads its modules while this one loads the command's.
@@ -44,8 +45,8 @@ export function addTestCommands({ program, terminal, signal, end }: CommandConte
         await thread?.end()
       }
     })
-  addSystemTestOptions(test)
-  program
+  variantOf('test')?.addOptions(test)
+  const init = program
     .command('init')
     .argument('[protocol]', 'help.init.protocol')
     .addOption(
@@ -57,17 +58,11 @@ export function addTestCommands({ program, terminal, signal, end }: CommandConte
         'outbox',
       ]),
     )
-    .addOption(
-      new Option('--system <name>', 'help.init.system')
-        .choices(['redis', 'redis-lock', 'postgres', 'mongodb', 'zookeeper', 'http'])
-        .conflicts('example'),
-    )
-    .action(
-      async (path: string | undefined, options: Omit<InitCommand, 'file'> & { system?: SystemTemplate }) => {
-        const { initCommand, initSystemCommand } = await import('./init-command.ts')
-        const { system, language } = options
-        if (system !== undefined) end(initSystemCommand({ folder: path ?? '.', system, language }, terminal))
-        else end(initCommand({ file: path ?? 'protocol.ts', ...options }, terminal))
-      },
-    )
+    .action(async (path: string | undefined, options: Omit<InitCommand, 'file'>) => {
+      const code = (await variantOf('init')?.run(path, init, context)) ?? null
+      if (code !== null) return end(code)
+      const { initCommand } = await import('./init-command.ts')
+      end(initCommand({ file: path ?? 'protocol.ts', ...options }, terminal))
+    })
+  variantOf('init')?.addOptions(init)
 }

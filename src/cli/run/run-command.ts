@@ -1,6 +1,6 @@
 import type { Settings } from '../../contract/api.ts'
 import { isLivenessCheck } from '../../core/model/results/check-table.ts'
-import { localLaunch } from '../../contract/launch.ts'
+import { localLaunch, type Launch } from '../../contract/launch.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { runAnswer } from '../../core/narrative/result/run-answer.ts'
 import { sequenceLines } from '../../core/narrative/sequence/sequence-text.ts'
@@ -17,7 +17,6 @@ import { parseAxis } from '../../host/experiments/setting-text.ts'
 import { runLines } from '../../host/run-store/run-lines.ts'
 import { budgetLine, runResult } from '../../host/run-store/run-result.ts'
 import { readPresetsFor } from '../../host/presets/presets.ts'
-import { adaptToEndpoints, type EndpointOptions } from '../../tools/systems/cli/etcd-endpoints.ts'
 import { exitCodes } from '../exit-code.ts'
 import { resolveExperiment, type Experiment, type ExperimentOverrides } from './experiment-source.ts'
 import { warnOfAmbiguousFile, warnOfIneffectiveSettings } from '../output/experiment-warning.ts'
@@ -25,14 +24,13 @@ import { warnOfDifferentRun } from '../output/link-warning.ts'
 import { reportSaved, warn, warnOfSkipped } from '../output/notice.ts'
 import { checkRunOutputPath } from '../output/out-file.ts'
 import { runAndSave } from '../inspect/saved-run.ts'
-import type { SystemOptions } from '../../tools/systems/cli/system-source.ts'
 import { printJson, type Terminal } from '../output/terminal.ts'
 import { escapeLine } from '../output/visible-text.ts'
 
 export type TraceEvent = Parameters<NonNullable<RunOptions['onEvent']>>[0]
 
-export interface RunCommand extends ExperimentOverrides, EndpointOptions, SystemOptions, RunOutputFlags {
-  /** Only a run with `system` needs none. */
+export interface RunCommand extends ExperimentOverrides, RunOutputFlags {
+  /** Only a run of a real system needs none. */
   readonly source?: string | undefined
   readonly keepDatabases?: string | undefined
   readonly speed?: number | undefined
@@ -48,41 +46,13 @@ export interface RunOutputFlags {
 /** The steps to a violation are listed only for a run of at most this many events, whose trace is kept in memory. */
 const listedEventsMax = 20_000
 
-/** Runs an experiment and prints its summary; the exit code is the verdict. */
+/** Runs an experiment and prints its summary; the exit code is the verdict. `adapt` may send it to another cluster. */
 export async function runCommand(
   command: RunCommand,
   terminal: Terminal,
   signal?: AbortSignal,
+  adapt?: (experiment: Experiment) => { readonly experiment: Experiment; readonly launch: Launch } | null,
 ): Promise<number> {
-  const { system } = command
-  if (system !== undefined) {
-    if (command.endpoints !== undefined || command.user !== undefined)
-      throw new UserError(textFor('adapter.notWithEndpoints'))
-    const { systemRun, systemWarning } = await import('../../tools/systems/cli/system-source.ts')
-    const { experiment, launch } = await systemRun(system, command, signal)
-    warnOfIneffectiveSettings(experiment, (command.set ?? []).map(parseAxis), command.language, terminal)
-    const onEvent = (event: TraceEvent): void => {
-      const warning = systemWarning(event)
-      if (warning !== null) terminal.err(`faultline: ${formatText(warning, command.language)}\n`)
-    }
-    if (command.out !== undefined)
-      return runAndPrint(experiment, { ...command, launch, onEvent }, terminal, signal)
-    const temporary = new (await import('../../tools/systems/cli/kept-run.ts')).TemporaryRun()
-    // A run that is aborted may still have a violation.
-    const answers: string[] = []
-    const onChecked = ({ record }: CheckedRun): void => void answers.push(runAnswer(record))
-    try {
-      const options = { ...command, launch, onEvent, onChecked, output: temporary.output }
-      const code = await runAndPrint(experiment, options, terminal, signal)
-      if (answers[0] === 'illegal' || code === exitCodes.unknown)
-        reportSaved(terminal, temporary.keep(), command.language)
-      return code
-    } finally {
-      temporary.remove()
-    }
-  }
-  if (command.nemesis !== undefined || command.workload !== undefined)
-    throw new UserError(textFor('adapter.optionNeedsSystem'))
   if (command.source === undefined) throw new UserError(textFor('adapter.nothingToRun'))
   const source = restoredPath(command.source)
   const presets = readPresetsFor(source, warnOfSkipped(terminal, command.language))
@@ -90,7 +60,7 @@ export async function runCommand(
     ...command,
     onNote: (note) => warn(terminal, note, command.language),
   })
-  const { experiment, launch } = adaptToEndpoints(requested, command, terminal) ?? {
+  const { experiment, launch } = adapt?.(requested) ?? {
     experiment: requested,
     launch: localLaunch(requested),
   }

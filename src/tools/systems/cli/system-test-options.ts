@@ -28,8 +28,7 @@ export function systemTestOf(file: string | undefined, command: Command): System
   )
   const options = command.opts<Partial<SystemTestCommand>>()
   if (options.system === undefined) {
-    if (file === undefined) throw new UserError(textFor('adapter.nothingToTest'))
-    if (given.some((option) => ownOptions.includes(option.name())))
+    if (file !== undefined && given.some((option) => ownOptions.includes(option.name())))
       throw new UserError(textFor('adapter.optionNeedsSystem'))
     return null
   }
