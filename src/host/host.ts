@@ -16,7 +16,6 @@ import { codeApi } from './code/code-api.ts'
 import { CodeService } from './code/code-service.ts'
 import { CodeWatcher } from './code/code-watcher.ts'
 import { emptyFolder, openDataFolder, type DataFolder } from './data-folder.ts'
-import { HistoryService } from '../tools/histories/host/histories.ts'
 import { EditorThread } from './labs/editor/editor-thread.ts'
 import { freeReleasedRuns } from './labs/progress/counted-runs.ts'
 import { createAppApi } from './app-api.ts'
@@ -26,6 +25,7 @@ import { RunRecovery } from './session/run-recovery.ts'
 import { Uploads } from './run-store/uploads.ts'
 import { openUserFiles } from './user-files.ts'
 import { Shutdown } from './shutdown.ts'
+import { tools } from './tools.ts'
 
 export interface HostOptions {
   readonly dataFolder: string
@@ -84,8 +84,8 @@ export async function createHost(options: HostOptions): Promise<Host> {
     const call: typeof library.call = (name, ...parameters) =>
       shutdown.guard(library.call(name, ...parameters))
     const recovery = new RunRecovery(folder, call, workbench)
-    const warn = (sentence: string): void => console.warn(`faultline: skipped: ${sentence}`)
-    const histories = new HistoryService(folder, (id) => library.call('history', id), notify('history'), warn)
+    const services = { options, folder, library, workbench, onHistoryProgress: notify('history') }
+    const startedTools = tools.map((tool) => tool.start(services))
     const uploads = new Uploads(joinPath(folder.path, 'arriving-runs'))
     const campaigns = new CampaignService(
       joinPath(folder.path, 'last.campaign'),
@@ -107,7 +107,7 @@ export async function createHost(options: HostOptions): Promise<Host> {
         library,
         uploads,
         { workbench, recovery },
-        histories,
+        startedTools,
         campaigns,
         theory,
         code,
@@ -150,7 +150,7 @@ export async function createHost(options: HostOptions): Promise<Host> {
         await board.close()
         if (options.finishMsMax !== undefined) await workbench.finishWithin(options.finishMsMax)
         await workbench.close()
-        await histories.close()
+        for (const tool of startedTools) await tool.close?.()
         await uploads.close()
         // A long recovery is not awaited: it restarts at the next launch.
         await library.close()

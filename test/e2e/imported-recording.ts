@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { test, type Page } from '@playwright/test'
-import { uploadChunkLengthMax } from '../../src/tools/histories/contract/history-guard.ts'
+import { uploadChunkLengthMax } from '../../src/contract/guard/parameter-guards.ts'
 import type { Experiment } from '../../src/core/experiment/experiment.ts'
 import { writeRunFile } from '../../src/host/recording/run-file.ts'
 import '../catalogue.ts'

@@ -1,5 +1,5 @@
 import { flushPromises } from '@vue/test-utils'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import type { About } from '../../src/contract/api.ts'
 import type { Preset, PresetTopic } from '../../src/contract/preset.ts'
 import { knownProtocolIds } from '../../src/core/protocol/protocol-info-of.ts'
@@ -57,6 +57,7 @@ test.each([
   const row = page.find('[data-preset=etcd-leader-dies]')
   expect(row.text().includes('the web edition cannot start processes')).toBe(shell === 'page')
   await row.trigger('click')
+  await vi.dynamicImportSettled()
   await flushPromises()
   expect(started).toEqual(drivers)
 })

@@ -188,6 +188,14 @@ test.each([
   ['src/renderer/screens/runs/a.ts', "import type { B } from '../labs/b.ts'"],
   ['src/renderer/kit/a.ts', "import { apiClient } from '../api/api-client.ts'"],
   ['src/renderer/surprise/a.ts', "import { ref } from 'vue'"],
+  ['src/host/labs/a.ts', "import type { B } from '../../tools/histories/host/b.ts'"],
+  ['src/cli/bar.ts', "await import('../tools/systems/cli/b.ts')"],
+  ['src/renderer/stores/tools.ts', "import '../../tools/systems/host/tool.ts'"],
+  ['src/tools/systems/host/a.ts', "import '../../histories/host/b.ts'"],
+  ['src/tools/histories/core/history/a.ts', "import 'node:fs'"],
+  ['src/tools/histories/core/history/a.ts', "import '../../host/b.ts'"],
+  ['src/tools/histories/renderer/stores/a.ts', "import 'node:fs'"],
+  ['src/tools/histories/renderer/stores/a.ts', "import '../../host/b.ts'"],
   ['src/surprise/thing.ts', "import { ref } from 'vue'"],
 ])('refuses in %s: %s', (path, text) => {
   expect(importOffences([{ path, text }], importTable)).toHaveLength(1)
@@ -209,6 +217,8 @@ test.each([
   ],
   ['src/contract/api.ts', "import type { Check } from '../core/check/check.ts'"],
   ['src/tools/queue/cli/bar.ts', "const { openQueue } = await import('../redis/queue.ts')"],
+  ['src/host/tools.ts', "import '../tools/histories/host/tool.ts'"],
+  ['src/tools/histories/host/a.ts', "import '../core/history/b.ts'\nimport '../../../host/run/c.ts'"],
   ['src/renderer/chart.ts', "import '@vueuse/core'\nimport { fold } from '../core/measure/fold.ts'"],
 ])('allows in %s: %s', (path, text) => {
   expect(importOffences([{ path, text }], importTable)).toEqual([])

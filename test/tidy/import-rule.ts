@@ -4,6 +4,7 @@ import {
   hostFolders,
   sharedProtocolFolders,
   nestedProtocols,
+  toolLists,
   type ZoneRule,
 } from './import-table.ts'
 import { importsOf, type Import } from './imports.ts'
@@ -41,7 +42,7 @@ export function hostOrderOffences(files: readonly SourceText[]): string[] {
     hostAssembly.includes(part) ? hostFolders.length : hostFolders.indexOf(part)
   return files.flatMap((file) => {
     const part = partOf(file.path)
-    if (part === undefined) return []
+    if (part === undefined || toolLists.includes(file.path)) return []
     if (!isFile(part) && !hostFolders.includes(part))
       return [`${file.path} is in ${part}, which is not among the host's folders`]
     return importsOf(file).flatMap(({ location, from, specifier }) => {
@@ -52,10 +53,14 @@ export function hostOrderOffences(files: readonly SourceText[]): string[] {
   })
 }
 
-/** Reports the first import cycle between zones, or between the groups that `groupOf` assigns files to. */
+/**
+ * Reports the first import cycle between zones, or between the groups that `groupOf` assigns files to. A list of tools
+ * and its tools know each other, so that import does not count.
+ */
 export function cycleOffences(files: readonly SourceText[], groupOf = zoneOf): string[] {
   const graph = new Map<string, Set<string>>()
   for (const { from, specifier } of files.flatMap(importsOf)) {
+    if (toolLists.includes(from) && toolOf(resolved(from, specifier)) !== undefined) continue
     const source = groupOf(from)
     const target = isInternal(specifier) ? groupOf(resolved(from, specifier)) : undefined
     if (source === undefined || target === undefined || source === target) continue
@@ -119,7 +124,7 @@ function toolOf(path: string): string | undefined {
 
 /** The folder of a file of the renderer; undefined for other files. */
 export function rendererFolderOf(path: string): string | undefined {
-  return path.startsWith('src/renderer/') ? posix.dirname(path) : undefined
+  return layerPath(path).startsWith('src/renderer/') ? posix.dirname(path) : undefined
 }
 
 function offencesOfImport(found: Import, table: Readonly<Record<string, ZoneRule>>): string[] {
@@ -146,6 +151,11 @@ function offencesOfInternal(
   const path = resolved(from, specifier)
   const target = zoneOf(path)
   if (target === undefined) return [`${location} imports ${specifier}, which lies outside src/`]
+  const tool = toolOf(path)
+  if (tool !== undefined && tool !== toolOf(from)) {
+    const isListed = toolLists.includes(from) && layerPath(path).split('/')[1] === from.split('/')[1]
+    return isListed ? [] : [`${location} imports the tool ${tool}, which only its layer's list of tools may`]
+  }
   if (target === 'core/protocol') {
     const offence = offenceOfProtocol(from, path)
     if (offence !== undefined) return [`${location} ${offence}`]

@@ -62,6 +62,19 @@ export const hostAssembly = [
   'user-files.ts',
 ]
 
+/**
+ * The lists of tools: the only files of the lab that import from src/tools/, each from the tools' folder of its own layer.
+ * A tool imports the lab as its layer may, and never another tool.
+ */
+export const toolLists = [
+  'src/contract/tools.ts',
+  'src/drivers/drivers.ts',
+  'src/host/tools.ts',
+  'src/cli/tools.ts',
+  'src/library/index.ts',
+  'src/renderer/stores/tools.ts',
+]
+
 const core = coreUpTo('show')
 
 const rendererPackages = [
@@ -383,7 +396,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
     packages: ['faultline', 'sucrase', 'valibot'],
   },
   // The list of the desktop app's drivers, which `#drivers` resolves to.
-  'drivers/drivers.ts': { zones: ['drivers', 'drivers/live/*', 'drivers/external'] },
+  'drivers/drivers.ts': { zones: ['drivers', 'drivers/live/*'] },
   host: {
     zones: [...core, 'contract', 'platform', 'drivers', 'drivers/code', 'drivers/drivers.ts'],
     packages: ['valibot', '@valibot/to-json-schema', 'jsonc-parser', 'katex', 'papaparse', 're2js'],

@@ -18,11 +18,14 @@ import {
   text,
   wholeNumber,
 } from './field.ts'
-import { uploadChunkLengthMax } from '../../tools/histories/contract/history-guard.ts'
+import { uploadChunkBytes } from '../history.ts'
 
 export const language = choice(languages)
 export const nodeId = text(10, 1)
 export const offset = wholeNumber(0, Number.MAX_SAFE_INTEGER)
+
+/** The maximum length of a base64-encoded upload chunk. */
+export const uploadChunkLengthMax = uploadChunkBytes * (4 / 3)
 
 export const fileName = text(300, 1)
 export const fileOfLength = (lengthMax: number): v.GenericSchema<unknown, FileContent> =>

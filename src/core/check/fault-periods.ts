@@ -5,7 +5,7 @@
  */
 import { countWhile } from '../base/count-while.ts'
 import { isJsonObject, type Json } from '../base/json.ts'
-import { valueText } from '../../tools/histories/core/history/mapping/value-translation.ts'
+import { valueText } from '../history/value-text.ts'
 import type { FaultRecord, RecordedHistory } from '../history/recorded-history.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { timeText } from './time-text.ts'

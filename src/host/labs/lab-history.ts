@@ -1,33 +1,20 @@
 /** Checks the history of a history step, and decides which answers are correct. */
-import { bytesOf } from '#platform/bytes.ts'
 import type { LabHistory } from '../../contract/lab.ts'
 import { UserError } from '../../contract/user-error.ts'
 import type { LabAnswer } from '../../core/lab/grading/answers.ts'
 import { legalHistory, type HistoryStep } from '../../core/lab/lab.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
-import { openHistory } from '../../tools/histories/host/history-check.ts'
-import { serializeOperation } from '../../tools/histories/host/histories.ts'
 
 /** The maximum number of operations shown. A history in a lab is short. */
 const operationsMax = 1_000
 
 /** The operations of a step's history, and the checkers' verdicts. */
 export async function checkedHistory(step: HistoryStep): Promise<LabHistory> {
-  const { history, model, check, level = null } = step
-  const { name, text } = history
-  const opened = await openHistory({ kind: 'bytes', name, bytes: bytesOf(text, 'utf8') })
-  try {
-    const operations = (await opened.operations(0, operationsMax)).map(serializeOperation)
-    const checks = check === undefined ? null : [check]
-    const initial = step.initial === undefined ? null : JSON.stringify(step.initial)
-    const request = { model, checks, level, initial, acceptsGuess: true }
-    let { verdicts } = await opened.runChecks(request)
-    // The checks have a time limit, which a busy or suspended machine can use up.
-    if (!isDecided({ verdicts }) && !opened.isTerminated) ({ verdicts } = await opened.runChecks(request))
-    return { operations, clock: opened.summary.clock, verdicts }
-  } finally {
-    await opened.close()
-  }
+  // Most commands and threads that read labs never check a history, so they do not load the tools.
+  const { tools } = await import('../tools.ts')
+  const check = tools.find((tool) => tool.checkHistoryStep)?.checkHistoryStep
+  if (check === undefined) throw new UserError(textFor('app.needsHistories'))
+  return check(step, operationsMax)
 }
 
 /** Without a verdict, no answer is right or wrong. */

@@ -25,7 +25,6 @@ import { useRunNotices } from './use-run-notices.ts'
 import { usePlayback } from './use-playback.ts'
 import { useShortcuts } from './navigation/use-shortcuts.ts'
 import { useTheme } from './use-theme.ts'
-import { useAnalysis } from '../../tools/histories/renderer/stores/analysis.ts'
 import { useDraftStorage } from '../stores/experiment/use-draft-storage.ts'
 import { useNavigation } from '../stores/ui/navigation.ts'
 import { useNotices } from '../stores/ui/notices.ts'
@@ -39,7 +38,6 @@ import { useQuery } from '../stores/host/use-query.ts'
 const settings = useSettings()
 const draftStorage = useDraftStorage()
 const session = useSession()
-const analysis = useAnalysis()
 const navigation = useNavigation()
 const notices = useNotices()
 const connection = useConnection()
@@ -77,7 +75,6 @@ useEventListener(
 )
 
 const unsubscribers = [
-  analysis.listen(),
   runs.listen(),
   connection.listen(),
   apiClient().listen('fileProblem', (problem) => notices.showError(localize(problem))),

@@ -3,7 +3,7 @@ import type { Json } from '../../base/json.ts'
 import type { RecordedHistory, RecordedOperation } from '../../history/recorded-history.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import type { Verdict } from '../../model/verdict.ts'
-import { valueText } from '../../../tools/histories/core/history/mapping/value-translation.ts'
+import { valueText } from '../../history/value-text.ts'
 import { undecided, type Undecided } from '../../model/results/finding.ts'
 
 /** The maximum number of alternative initial values to try. */

@@ -6,7 +6,7 @@ import { textFor } from '../../../core/text/catalogue-text.ts'
 import type { Attempts } from './attempts.ts'
 import type { Symptoms } from './symptoms.ts'
 
-type Api = Pick<AppApi, Extract<keyof AppApi, `${'session' | 'runs' | 'reports' | 'histories'}.${string}`>>
+type Api = Pick<AppApi, Extract<keyof AppApi, `${'session' | 'runs' | 'reports'}.${string}`>>
 type Handler = (...parameters: unknown[]) => Promise<unknown>
 
 /** A route that reads a hidden run is refused, unless `hiddenRunApi` has it. */

@@ -9,7 +9,6 @@ import { useStepOffer } from '../../stores/actions/use-step-offer.ts'
 import { useRunControl } from '../../stores/actions/use-run-control.ts'
 import { useSandbox } from '../../stores/actions/use-sandbox.ts'
 import { useSession } from '../../stores/run/session/session.ts'
-import { useMaelstromDraft } from '../../../tools/systems/renderer/stores/use-maelstrom-draft.ts'
 import { t } from '../../kit/text/text.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
@@ -18,6 +17,7 @@ import { useOnWorkbench } from '../../stores/actions/use-on-workbench.ts'
 import { useSaveExperiment } from '../../stores/actions/use-save-experiment.ts'
 import { useContinue } from '../../stores/actions/use-continue.ts'
 import { useContinueDisabledReason } from '../../stores/actions/use-injection-disabled-reason.ts'
+import { tools } from '../../stores/tools.ts'
 
 /** The commands that start, step and stop a run. */
 export function useRunCommands(): ComputedRef<readonly Command[]> {
@@ -99,7 +99,6 @@ export function useExperimentCommands(): ComputedRef<readonly Command[]> {
   const saveExperiment = useSaveExperiment()
   const showDraft = useShowDraft()
   const settings = useSettings()
-  const editMaelstrom = useMaelstromDraft()
   const stage = useStageView()
   const navigation = useNavigation()
   const moves = useUndo()
@@ -137,12 +136,20 @@ export function useExperimentCommands(): ComputedRef<readonly Command[]> {
       description: t('bench.sandboxHint'),
       run: () => sandbox.start(),
     },
-    {
-      id: 'maelstrom',
-      label: t('processes.title'),
-      disabledReason: settings.isWebEdition ? t('start.needsApp') : draft.isLab ? t('command.whyLab') : null,
-      run: () => editMaelstrom(),
-    },
+    ...(tools.systems
+      ? [
+          {
+            id: 'maelstrom',
+            label: t('processes.title'),
+            disabledReason: settings.isWebEdition
+              ? t('start.needsApp')
+              : draft.isLab
+                ? t('command.whyLab')
+                : null,
+            run: tools.systems.editProgram,
+          },
+        ]
+      : []),
     isShown('cluster')
       ? { id: 'undo', label: t('command.undoMove'), keys: 'Ctrl Z', run: moves.undo }
       : historyStep('undo', 'Ctrl Z', draft.canUndo),

@@ -12,7 +12,6 @@ import { useOpenExperiment } from '../../stores/actions/use-open-experiment.ts'
 import type { ShowFile } from '../../stores/actions/use-show-when-read.ts'
 import { useOpenRun } from '../../stores/actions/use-open-run.ts'
 import { useRestoreProgress } from '../../stores/actions/use-restore-progress.ts'
-import { useAnalysis } from '../../../tools/histories/renderer/stores/analysis.ts'
 import { useOpenLabFile } from '../../stores/actions/use-open-lab-file.ts'
 import { useReports } from '../../stores/actions/use-reports.ts'
 import { useRuns } from '../../stores/library/runs.ts'
@@ -21,10 +20,10 @@ import { useNotices } from '../../stores/ui/notices.ts'
 import { kindOf, type FileKind } from './file-kind.ts'
 import { useCampaigns } from '../../stores/library/campaigns.ts'
 import '../../kit/text/grade-words.ts'
+import { tools } from '../../stores/tools.ts'
 
 /** Opens the files that are dropped, chosen in the menu or named on the command line, each on its own screen. */
 export const useFileOpener = defineStore('file-opener', () => {
-  const analysis = useAnalysis()
   const campaigns = useCampaigns()
   const classResults = useClassResults()
   const codeFiles = useCodeFiles()
@@ -85,6 +84,7 @@ export const useFileOpener = defineStore('file-opener', () => {
       try {
         const kind = await kindOf(file)
         if (kind === null) notices.showError(t('app.unknownFile', { name: file.name }))
+        else if (kind === 'history' && !tools.histories) notices.showError(t('app.needsHistories'))
         else if (kind === 'history' || kind === 'submission') together[kind].push(file)
         else await openers[kind](file, show)
       } catch (error) {
@@ -97,7 +97,7 @@ export const useFileOpener = defineStore('file-opener', () => {
     if (together.history.length > 0) {
       show(together.history[0]!.name, () => navigation.go({ view: 'analysis' }))
       // A long check must not hold up the next file.
-      analysis.openFiles(...together.history).catch(notices.showError)
+      tools.histories?.openFiles(together.history).catch(notices.showError)
     }
     if (together.submission.length > 0) {
       show(together.submission[0]!.name, () => navigation.go({ view: 'class' }))

@@ -2,6 +2,7 @@ import type { Component } from 'vue'
 import { lazyComponent } from '../../kit/lazy-component.ts'
 import HomeView from '../../screens/home/HomeView.vue'
 import type { ScreenRoute } from '../../stores/ui/place.ts'
+import { tools } from '../../stores/tools.ts'
 
 export type ScreenId = ScreenRoute['view']
 
@@ -69,12 +70,9 @@ export const screens: Readonly<Record<ScreenId, Screen>> = {
     hasProps: true,
     hasLink: true,
   },
-  analysis: {
-    component: lazyComponent(() => import('../../../tools/histories/renderer/screens/HistoriesView.vue')),
-    title: 'app.analysis',
-    bar: 'results',
-    help: 'histories',
-  },
+  analysis: tools.histories
+    ? { component: tools.histories.screen, title: 'app.analysis', bar: 'results', help: 'histories' }
+    : { component: HomeView },
   play: {
     component: lazyComponent(() => import('../../screens/protocols/ProtocolsView.vue')),
     title: 'play.title',

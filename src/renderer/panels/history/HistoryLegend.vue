@@ -40,7 +40,7 @@ const omittedCount = computed(() => (history.opened?.operationCount ?? 0) - hist
           : t('analysis.order')
       }}
     </span>
-    <span v-if="omittedCount > 0 && history.phase === 'done'" class="entry">{{
+    <span v-if="omittedCount > 0 && !history.isBusy" class="entry">{{
       t('analysis.cut', { count: formatNumber(omittedCount) })
     }}</span>
     <span class="hint-text soft">{{ t('analysis.pictureHint') }}</span>

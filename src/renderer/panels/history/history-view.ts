@@ -1,7 +1,5 @@
-import { defineStore } from 'pinia'
 import { computed, ref, shallowRef, watch } from 'vue'
-import type { OpenedHistory } from '../../../contract/history.ts'
-import type { RecordedOperation } from '../../../core/history/recorded-history.ts'
+import type { RecordedHistory, RecordedOperation } from '../../../core/history/recorded-history.ts'
 import { historyLanes } from './history-lanes.ts'
 import { marksOf } from './history-marks.ts'
 import { lanePxOf } from './history-scale.ts'
@@ -9,17 +7,22 @@ import { keysOf } from './operation-keys.ts'
 import { createTimeAxis } from '../../kit/drawing/time-axis.ts'
 import { windowAround, paddedWindow, minSpan, scrollToInclude } from './time-window.ts'
 import { sortByAnswer } from '../../kit/verdict-state.ts'
-import { useAnalysis } from '../../../tools/histories/renderer/stores/analysis.ts'
+import type { HistoryBand } from '../../../contract/history.ts'
+import type { Verdict } from '../../../core/model/verdict.ts'
 
 /** The parts of a history that its timeline reads. */
-export interface HistoryContent extends Readonly<
-  Pick<ReturnType<typeof useAnalysis>, 'operations' | 'verdicts' | 'phase'>
-> {
-  readonly opened: Pick<OpenedHistory, 'name' | 'clock' | 'bands' | 'operationCount'> | null
+export interface HistoryContent {
+  readonly operations: readonly RecordedOperation[]
+  readonly verdicts: readonly Verdict[] | null
+  /** Whether it is still being read or checked. */
+  readonly isBusy: boolean
+  readonly opened: {
+    readonly name: string
+    readonly clock: RecordedHistory['clock']
+    readonly bands: readonly HistoryBand[]
+    readonly operationCount: number
+  } | null
 }
-
-/** The view of the Analysis screen. */
-export const useHistoryView = defineStore('history-view', () => createHistoryView(useAnalysis()))
 
 /** The visible part of a history: which verdict, key, span of time and operation. */
 export function createHistoryView(history: HistoryContent, { followsCounterexample = true } = {}) {

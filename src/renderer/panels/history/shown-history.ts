@@ -1,7 +1,6 @@
-/** The history that the timeline components draw: that of the Analysis screen, unless an ancestor provides another. */
+/** The history that the timeline components draw, which an ancestor provides. */
 import { inject, provide, reactive, type InjectionKey } from 'vue'
-import { useAnalysis } from '../../../tools/histories/renderer/stores/analysis.ts'
-import { createHistoryView, useHistoryView, type HistoryContent } from './history-view.ts'
+import { createHistoryView, type HistoryContent } from './history-view.ts'
 
 type HistoryView = ReturnType<typeof reactive<ReturnType<typeof createHistoryView>>>
 
@@ -12,13 +11,15 @@ interface ShownHistory {
 
 const key: InjectionKey<ShownHistory> = Symbol('history')
 
-/** `history` must be reactive. The lanes and the zoom stay as they are when a verdict arrives. */
-export function provideHistory(history: HistoryContent): HistoryView {
-  const view = reactive(createHistoryView(history, { followsCounterexample: false }))
+/** `history` must be reactive. By default, the lanes and the zoom stay as they are when a verdict arrives. */
+export function provideHistory(
+  history: HistoryContent,
+  view: HistoryView = reactive(createHistoryView(history, { followsCounterexample: false })),
+): HistoryView {
   provide(key, { history, view })
   return view
 }
 
 export function useShownHistory(): ShownHistory {
-  return inject(key, null) ?? { history: useAnalysis(), view: useHistoryView() }
+  return inject(key)!
 }

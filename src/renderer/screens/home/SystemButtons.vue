@@ -7,27 +7,30 @@ import ActionMenu, { type MenuAction } from '../../kit/ActionMenu.vue'
 import { t } from '../../kit/text/text.ts'
 import { useCodeFiles } from '../../stores/actions/use-code-files.ts'
 import { introductorySystems, useExampleComparison } from '../../stores/actions/use-example-comparison.ts'
-import { useMaelstromDraft } from '../../../tools/systems/renderer/stores/use-maelstrom-draft.ts'
 import { useNewExperiment } from '../../stores/actions/use-new-experiment.ts'
 import { useSandbox } from '../../stores/actions/use-sandbox.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
+import { tools } from '../../stores/tools.ts'
 
 const settings = useSettings()
 const sandbox = useSandbox()
 const newExperiment = useNewExperiment()
 const compare = useExampleComparison()
-const editMaelstrom = useMaelstromDraft()
 const code = useCodeFiles()
 
 const ownActions = computed((): MenuAction[] => [
   { label: t('editor.new'), description: t('editor.newHint'), run: newExperiment },
   { label: t('code.write'), run: code.openEditor },
-  {
-    label: t('processes.title'),
-    description: t('processes.about'),
-    disabledReason: settings.isWebEdition ? t('start.needsApp') : '',
-    run: editMaelstrom,
-  },
+  ...(tools.systems
+    ? [
+        {
+          label: t('processes.title'),
+          description: t('processes.about'),
+          disabledReason: settings.isWebEdition ? t('start.needsApp') : '',
+          run: tools.systems.editProgram,
+        },
+      ]
+    : []),
 ])
 
 const purposes: { readonly [purpose: string]: readonly Family[] } = {

@@ -2,7 +2,6 @@
 import { computed, type ComputedRef } from 'vue'
 import { injectedBugOf } from '../../../core/model/intervention.ts'
 import { t } from '../../kit/text/text.ts'
-import { useAnalysis } from '../../../tools/histories/renderer/stores/analysis.ts'
 import { useRuns } from '../library/runs.ts'
 import { useRunName } from '../run/run-name.ts'
 import { useSelection } from '../run/selection.ts'
@@ -13,6 +12,7 @@ import { useOnWorkbench } from './use-on-workbench.ts'
 import { useRunAnalyses } from './use-run-analyses.ts'
 import { useWhatIf } from './use-what-if.ts'
 import { useStageView } from '../run/stage-views.ts'
+import { tools } from '../tools.ts'
 
 export interface DebugAction {
   readonly id: string
@@ -28,19 +28,20 @@ export interface DebugAction {
 export function useDebugActions(): ComputedRef<readonly DebugAction[]> {
   const workbench = useWorkbench()
   const navigation = useNavigation()
-  const analysis = useAnalysis()
   const runName = useRunName()
   const noSavedRunReason = useNoSavedRunReason()
   const rerunActions = useRerunActions()
 
-  function analyse(): Promise<unknown> {
+  async function analyse(): Promise<void> {
     navigation.go({ view: 'analysis' })
-    return analysis.openStored({ kind: 'run', id: workbench.runId! }, runName.title)
+    await tools.histories?.openRun(workbench.runId!, runName.title)
   }
 
   return computed(() => [
     ...rerunActions.value,
-    { id: 'analyse', label: t('command.analyse'), disabledReason: noSavedRunReason.value, run: analyse },
+    ...(tools.histories
+      ? [{ id: 'analyse', label: t('command.analyse'), disabledReason: noSavedRunReason.value, run: analyse }]
+      : []),
   ])
 }
 

@@ -114,7 +114,7 @@ export const useReports = defineStore('reports', () => {
 
   /** Returns the id of the file's report. */
   async function importFile(file: ChosenFile): Promise<string> {
-    return apiClient().request('reports.open', await sendParts('runs', file))
+    return apiClient().request('reports.open', await sendParts(file))
   }
 
   async function openFile(file: ChosenFile): Promise<void> {

@@ -13,10 +13,6 @@ import { useLabs } from '../library/labs.ts'
 import { useNavigation } from '../ui/navigation.ts'
 import { useNotices } from '../ui/notices.ts'
 import { useSettings } from '../ui/settings.ts'
-import { useMaelstromProgram } from '../../../tools/systems/renderer/stores/maelstrom-program.ts'
-import { useMaelstromDraft } from '../../../tools/systems/renderer/stores/use-maelstrom-draft.ts'
-import { useShowDraft } from './use-show-draft.ts'
-import { systemProtocol } from '../../../core/protocol/_external/system-manifest.ts'
 import { localize, t } from '../../kit/text/text.ts'
 import { correctionRequest } from '../experiment/draft-problems.ts'
 import { useReplay } from '../run/replay.ts'
@@ -31,6 +27,7 @@ import { useStepOffer } from './use-step-offer.ts'
 import { simulatedSpeedMax } from '../../../core/model/settings/speed.ts'
 import { useContinue } from './use-continue.ts'
 import { useContinueDisabledReason } from './use-injection-disabled-reason.ts'
+import { tools } from '../tools.ts'
 
 export interface RunControl {
   readonly canRun: ComputedRef<boolean>
@@ -216,10 +213,6 @@ function useStart(): (
   const notices = useNotices()
   const navigation = useNavigation()
   const stage = useStageView()
-  const settings = useSettings()
-  const maelstrom = useMaelstromProgram()
-  const editMaelstrom = useMaelstromDraft()
-  const showDraft = useShowDraft()
   const labs = useLabs()
   const place = usePlace()
 
@@ -234,17 +227,9 @@ function useStart(): (
       return notices.showError(correctionRequest(editor.experiment, invalid))
     }
     const requested = withDriver(experiment ?? editor.experiment)
-    const program = requested.protocol === 'maelstrom' ? maelstrom.program : undefined
-    if (program !== undefined && settings.isWebEdition) return notices.showError(t('start.needsApp'))
-    if (program !== undefined && (program.bin === '' || experiment !== undefined)) {
-      await editMaelstrom(isCurrent && !draft.isViewing ? undefined : requested)
-      return notices.notify(t('processes.needsProgram'))
-    }
-    // An adapter gets the settings as they are, so those from a link or lab are shown before they run.
-    if (requested.protocol === systemProtocol && experiment !== undefined) {
-      await showDraft({ experiment: requested, rejected: {} })
-      return notices.notify(t(settings.isWebEdition ? 'start.needsApp' : 'system.reviewFirst'))
-    }
+    const { needsLaunch } = driverCapabilities[requested.driver]
+    const launch = needsLaunch ? await tools.systems?.prepareLaunch(requested, isCurrent) : undefined
+    if (launch === null) return
     // A lab's steps ask the student to pause, step and finish the run.
     const isPrecomputed =
       driverCapabilities[requested.driver].isDeterministic &&
@@ -256,7 +241,7 @@ function useStart(): (
         navigation.go(draft.isLab ? navigation.route : { view: 'workbench' }, 'cluster')
         return isPrecomputed
           ? editor.record(named(requested), { isCurrent, isKept: true, atUs: 0, plays: true })
-          : editor.start(named(requested), isCurrent, program)
+          : editor.start(named(requested), isCurrent, launch)
       })
       .catch(notices.showError)
   }

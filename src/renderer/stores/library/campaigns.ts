@@ -22,7 +22,7 @@ export const useCampaigns = defineStore('campaigns', () => {
   }
 
   async function openFile(file: ChosenFile): Promise<void> {
-    await apiClient().request('campaigns.open', await sendParts('runs', file))
+    await apiClient().request('campaigns.open', await sendParts(file))
   }
 
   async function remove(id: string): Promise<void> {

@@ -172,9 +172,7 @@ export const useLabs = defineStore('labs', () => {
   async function openFile(file: ChosenFile): Promise<OpenedLabFile> {
     checkSize(file.size, fileBytesMax.labPackage)
     const sent =
-      file.size <= fileBytesMax.inApp
-        ? await readFileContent(file)
-        : { upload: await sendParts('runs', file) }
+      file.size <= fileBytesMax.inApp ? await readFileContent(file) : { upload: await sendParts(file) }
     const found = await apiClient().request('labs.openFile', sent)
     await load()
     if (found.id === openId.value) await reopen()

@@ -86,7 +86,7 @@ export const useRuns = defineStore('runs', () => {
       task.value = { kind: 'sending', name: file.name, part: bytes / file.size }
     }
     try {
-      const upload = await sendParts('runs', file, isCurrent, onProgress)
+      const upload = await sendParts(file, isCurrent, onProgress)
       if (!isCurrent()) return null
       const imported = await apiClient().request('runs.import', upload)
       await load()

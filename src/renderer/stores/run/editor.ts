@@ -1,7 +1,6 @@
 import { defineStore } from 'pinia'
 import { computed, shallowRef, watch } from 'vue'
 import type { Draft } from '../../../contract/draft.ts'
-import type { Program } from '../../../contract/launch.ts'
 import { driverCapabilities, type Experiment } from '../../../core/experiment/experiment.ts'
 import { experimentByMeaning, withRecoveryTime } from '../../../core/experiment/run-experiment.ts'
 import { isOpenEnded } from '../../../core/experiment/sandbox.ts'
@@ -22,6 +21,7 @@ import { useSelection } from './selection.ts'
 import { useSession } from './session/session.ts'
 import { useWorkbench } from './workbench.ts'
 import { useStageView } from './stage-views.ts'
+import type { RequestLaunch } from '../tools.ts'
 
 /** A run of the user's draft. */
 interface DraftRun {
@@ -142,7 +142,7 @@ export const useEditor = defineStore('editor', () => {
     isDraft && !draft.isLab && !draft.isViewing ? draft.userDraft : null
 
   /** Starts a run in place of the one that is shown. `isCurrent`: it is a run of the workbench's experiment. */
-  async function start(requested: Experiment, isCurrent: boolean, program?: Program): Promise<void> {
+  async function start(requested: Experiment, isCurrent: boolean, launch?: RequestLaunch): Promise<void> {
     const source = sourceOf(isCurrent)
     // A lab's step without latency has long timeouts instead, which are meant for real time.
     const isSlowed =
@@ -151,7 +151,7 @@ export const useEditor = defineStore('editor', () => {
       !driverCapabilities[requested.driver].needsLaunch
     closeRun()
     if (source === null) place.adjust({ source: { kind: 'current', experiment: requested } })
-    if (!(await session.start(requested, program, isSlowed ? sandboxSpeed : undefined))) return
+    if (!(await session.start(requested, launch, isSlowed ? sandboxSpeed : undefined))) return
     started = session.state && { runId: session.state.runId, experiment: requested }
     draftRun.value = source && session.state && { runId: session.state.runId, draft: source }
   }

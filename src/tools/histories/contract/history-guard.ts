@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { historyFormats, uploadChunkBytes, uploadsMax } from '../../../contract/history.ts'
+import { historyFormats, uploadsMax } from './history.ts'
 import {
   choice,
   flag,
@@ -11,9 +11,6 @@ import {
   describeValue,
   text,
 } from '../../../contract/guard/field.ts'
-
-/** The maximum length of a base64-encoded upload chunk. */
-export const uploadChunkLengthMax = uploadChunkBytes * (4 / 3)
 
 export const historyFormatGuard = choice(historyFormats)
 

@@ -1,16 +1,14 @@
 import { joinPath, isFolder, baseNameOf, remove } from '#platform/files.ts'
+import type { SerializedOperation, HistoryProgress, HistorySample } from '../../../contract/history.ts'
 import type {
-  SerializedOperation,
   HistoryFormat,
   HistoryProblem,
-  HistoryProgress,
   HistoryCheckRequest,
   HistoryParseOptions,
-  HistorySample,
   HistorySource,
   OpenedHistory,
   ReadingReport,
-} from '../../../contract/history.ts'
+} from '../contract/history.ts'
 import { UserError } from '../../../contract/user-error.ts'
 import { textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
 import type { Verdict } from '../../../core/model/verdict.ts'

@@ -1,4 +1,4 @@
-import type { HistoryModelInfo } from '../../../contract/history.ts'
+import type { HistoryModelInfo } from '../contract/history.ts'
 import { historyModels } from '../core/check/history/history-models.ts'
 import { listText } from '../../../core/check/transactions/transaction-describer.ts'
 import type { Json } from '../../../core/base/json.ts'

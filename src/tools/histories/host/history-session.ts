@@ -36,7 +36,7 @@ import { withheldVerdict } from '../core/history/provisional.ts'
 import { emptyReport, type GuessedReading, type ReadingReport } from '../core/history/reading-report.ts'
 import { findRepeatedChange } from '../core/history/operations/repeated-changes.ts'
 import { isKnownOperation } from '../core/history/mapping/standard-names.ts'
-import { valueText } from '../core/history/mapping/value-translation.ts'
+import { valueText } from '../../../core/history/value-text.ts'
 import { problemAt, textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
 import { noWitness, type Verdict } from '../../../core/model/verdict.ts'
 import {

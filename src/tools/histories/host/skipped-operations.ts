@@ -1,7 +1,7 @@
 /** Finds skipped lines that a verdict may depend on, by the words that they share with the operations that were read. */
 import { clientOf } from '../core/history/ambiguity/ambiguity.ts'
 import { isKnownOperation } from '../core/history/mapping/standard-names.ts'
-import { valueText } from '../core/history/mapping/value-translation.ts'
+import { valueText } from '../../../core/history/value-text.ts'
 import type { Verdict } from '../../../core/model/verdict.ts'
 import { problemAt, textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
 import type { Interpretation } from './interpretation.ts'

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
+import type { SerializedOperation } from '../../../../src/contract/history.ts'
 import type {
-  SerializedOperation,
   HistoryModelInfo,
   HistoryProblem,
   OpenedHistory,
-} from '../../../../src/contract/history.ts'
+} from '../../../../src/tools/histories/contract/history.ts'
 import { problemAt, verbatim } from '../../../../src/core/text/catalogue-text.ts'
 import { noWitness, type Verdict } from '../../../../src/core/model/verdict.ts'
 import { useAnalysis } from '../../../../src/tools/histories/renderer/stores/analysis.ts'
-import { useHistoryView } from '../../../../src/renderer/panels/history/history-view.ts'
+import { useHistoryView } from '../../../../src/tools/histories/renderer/panels/history-view.ts'
 import { fakeApp, type FakeApp } from '../../../renderer/fake-app.ts'
 import { installApp } from '../../../renderer/mounted.ts'
 

@@ -1,6 +1,6 @@
 import { flushPromises } from '@vue/test-utils'
 import { expect, test } from 'vitest'
-import type { HistoryProblem } from '../../../../src/contract/history.ts'
+import type { HistoryProblem } from '../../../../src/tools/histories/contract/history.ts'
 import { verbatim } from '../../../../src/core/text/catalogue-text.ts'
 import { useAnalysis } from '../../../../src/tools/histories/renderer/stores/analysis.ts'
 import HistoryReadError from '../../../../src/tools/histories/renderer/screens/HistoryReadError.vue'

@@ -1,5 +1,5 @@
 import { flushPromises } from '@vue/test-utils'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { defineComponent } from 'vue'
 import { TrafficCounter } from '../../../../src/core/measure/maelstrom-traffic.ts'
 import { maelstromWorkloads } from '../../../../src/core/model/external/maelstrom-settings.ts'
@@ -59,6 +59,7 @@ function editorApp(): FakeApp {
 async function editorOf(system) {
   const form = mounted(ExperimentTab)
   await useValue(form, { maelstrom: 'Maelstrom program', system: 'Your system', etcd: 'etcd' }[system])
+  await vi.dynamicImportSettled()
   return form
 }
 
@@ -134,6 +135,7 @@ describe('The System field', () => {
       useMaelstromProgram().form.bin = bin
       await inComponent(useRunControl).run(stored)
       const form = mounted(ExperimentTab)
+      await vi.dynamicImportSettled()
       expect(form.get('[data-testid=launched]').text()).toContain('./from-a-file --flag')
       expect(useMaelstromProgram().program).toEqual({ bin, args: [] })
       expect(app.calls.filter(({ channel }) => channel.startsWith('session.'))).toEqual([])

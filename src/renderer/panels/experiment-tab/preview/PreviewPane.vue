@@ -11,11 +11,11 @@ import { usePreview } from '../../../stores/experiment/preview.ts'
 import { useEditor } from '../../../stores/run/editor.ts'
 import '../../on-disk/messages.ts'
 import PresetDescription from '../../experiment/PresetDescription.vue'
-import ExternalFields from '../../../../tools/systems/renderer/panels/ExternalFields.vue'
 import PreviewStatusLine from './PreviewStatusLine.vue'
 import { previewedFaults } from '../schedule/schedule-bars.ts'
 import ScheduleChart from '../schedule/ScheduleChart.vue'
 import { isUpToDate, usePreviewStatus } from './use-preview-status.ts'
+import { tools } from '../../../stores/tools.ts'
 
 const editor = useEditor()
 const preview = usePreview()
@@ -75,7 +75,7 @@ const chartHeight = computed(() =>
   >
     <div data-picture>
       <div ref="head" class="head">
-        <ExternalFields v-if="editor.protocol?.external" />
+        <component :is="tools.systems.launchFields" v-if="tools.systems && editor.protocol?.external" />
         <p v-if="hasResult" class="source" data-testid="preview-source">{{ source }}</p>
         <div
           v-if="hasResult"

@@ -18,13 +18,13 @@ import DetectorField from '../../experiment/DetectorField.vue'
 import DiskFields from '../../experiment/DiskFields.vue'
 import DraftChoiceField from '../../experiment/DraftChoiceField.vue'
 import DraftNumberField from '../../experiment/DraftNumberField.vue'
-import RepeatedFaults from '../../experiment/RepeatedFaults.vue'
 import SupervisorFields from '../../experiment/SupervisorFields.vue'
 import { useLockReason } from '../../experiment/use-field-state.ts'
 import DurationField from './DurationField.vue'
 import RoleList from './RoleList.vue'
 import SettingsMenu from './SettingsMenu.vue'
 import { offeredValues, useValues } from './use-values.ts'
+import { tools } from '../../../stores/tools.ts'
 
 /** `comparable`: the settings that can be compared, and have no menu on the bar yet. */
 const { comparable } = defineProps<{ comparable: readonly OfferedSetting[] }>()
@@ -137,7 +137,10 @@ function compare(path: string): void {
       :choices="choicesOf('budget', faultBudgetKinds)"
       @change="(budget) => draft.set({ budget: budget as FaultBudgetKind })"
     />
-    <RepeatedFaults v-if="experiment.protocol === 'maelstrom' && editor.lock === null" />
+    <component
+      :is="tools.systems.repeatedFaults"
+      v-if="tools.systems && experiment.protocol === 'maelstrom' && editor.lock === null"
+    />
     <DraftChoiceField
       v-if="experiment.recording !== 'full'"
       path="recording"

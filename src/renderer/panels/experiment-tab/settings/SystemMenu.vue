@@ -5,7 +5,6 @@ import { externalInfos } from '../../../../core/protocol/_external/external-info
 import { systemProtocol } from '../../../../core/protocol/_external/system-manifest.ts'
 import { t } from '../../../kit/text/text.ts'
 import { useCodeFiles } from '../../../stores/actions/use-code-files.ts'
-import { useAdapter } from '../../../../tools/systems/renderer/stores/adapter.ts'
 import { useProtocolChoices } from '../../../stores/experiment/use-protocol-choices.ts'
 import { useEditor } from '../../../stores/run/editor.ts'
 import { useNotices } from '../../../stores/ui/notices.ts'
@@ -13,11 +12,11 @@ import { useSettings } from '../../../stores/ui/settings.ts'
 import SettingsMenu from './SettingsMenu.vue'
 import { useValues, type ValueChoice } from './use-values.ts'
 import ValueList from './ValueList.vue'
+import { tools } from '../../../stores/tools.ts'
 
 /** Not a valid protocol id, so it cannot collide with one. */
 const ownCode = 'own code'
 
-const adapter = useAdapter()
 const editor = useEditor()
 const notices = useNotices()
 const settings = useSettings()
@@ -36,7 +35,7 @@ const choices = computed((): ValueChoice[] => {
     code === undefined
       ? { value: ownCode, label: t('editor.ownCode'), group: t('code.family'), isSingle: true }
       : { value: protocol, label: t(ownTitle), group: t('code.family') },
-    ...[realSystem, ...externalInfos].map(({ id, title }) => ({
+    ...(tools.systems ? [realSystem, ...externalInfos] : []).map(({ id, title }) => ({
       value: id,
       label: t(title),
       group: t(settings.isWebEdition ? 'processes.familyInPage' : 'processes.family'),
@@ -53,7 +52,7 @@ function choose(id: string): void {
   if (id === ownCode) return void codeFiles.useInDraft()
   const isNew = id !== editor.experiment.protocol
   setValues('protocol', [id])
-  if (isNew && id === systemProtocol) adapter.load().catch(notices.showError)
+  if (isNew && id === systemProtocol) tools.systems?.loadAdapter().catch(notices.showError)
 }
 </script>
 

@@ -211,7 +211,6 @@ export const useClassResults = defineStore('class-results', () => {
       return use({ name, mediaType: 'application/json', encoding: 'base64', content: fromByteArray(bytes) })
     const result = lastUpload.then(async () => {
       const upload = await sendParts(
-        'runs',
         new File([bytes.slice()], name),
         () => !isStopped,
         () => undefined,

@@ -37,7 +37,7 @@ const opened = computed(() => ({
   bands: [],
   operationCount: operations.value.length,
 }))
-const view = provideHistory(reactive({ operations, verdicts, opened, phase: 'done' as const }))
+const view = provideHistory(reactive({ operations, verdicts, opened, isBusy: false }))
 
 const lastAnswer = computed(() => labs.progress.answers[step.id]?.last)
 /** Once the step is passed, only the button of the accepted answer remains. */

@@ -3,7 +3,6 @@ import { until } from '@vueuse/core'
 import { defineStore } from 'pinia'
 import { computed, markRaw, shallowRef } from 'vue'
 import { messageBatch } from '../../../../contract/frame-flow.ts'
-import type { Program } from '../../../../contract/launch.ts'
 import { driverCapabilities, type Experiment } from '../../../../core/experiment/experiment.ts'
 import type { ScheduledMove } from '../../../../core/model/meaning.ts'
 import type { InterventionAction } from '../../../../core/model/intervention.ts'
@@ -20,7 +19,6 @@ import type {
   SessionFrame,
   SessionState,
 } from '../../../../contract/session.ts'
-import { systemProtocol } from '../../../../core/protocol/_external/system-manifest.ts'
 import { apiClient } from '../../../api/api-client.ts'
 import { shareStructure } from '../../../kit/share-structure.ts'
 import { localize, t } from '../../../kit/text/text.ts'
@@ -32,6 +30,7 @@ import { createSessionEvents } from './session-events.ts'
 import { isOpenEnded } from '../../../../core/experiment/sandbox.ts'
 import { whileInScope } from '../../../kit/scoped-timing.ts'
 import { withChangedRows, type MoveRow } from '../../../../core/trace/move-row.ts'
+import type { RequestLaunch } from '../../tools.ts'
 
 const shownPhases: readonly SessionState['phase'][] = ['starting', 'running', 'paused', 'finishing']
 
@@ -40,10 +39,8 @@ const isUnderway = (state: SessionState | null): boolean =>
 
 const hasEnded = ({ phase }: SessionState): boolean => phase === 'done' || phase === 'failed'
 
-function requestStart(experiment: Experiment, program?: Program, speed?: number): Promise<SessionState> {
+function requestStart(experiment: Experiment, speed?: number): Promise<SessionState> {
   const client = apiClient()
-  if (program !== undefined) return client.request('session.launch', experiment, program)
-  if (experiment.protocol === systemProtocol) return client.request('session.launchSystem', experiment)
   return speed === undefined
     ? client.request('session.start', experiment)
     : client.request('session.start', experiment, speed)
@@ -251,8 +248,8 @@ export const useSession = defineStore('session', () => {
     }
   }
 
-  const start = (experiment: Experiment, program?: Program, speed?: number): Promise<boolean> =>
-    startWith(() => requestStart(experiment, program, speed))
+  const start = (experiment: Experiment, launch?: RequestLaunch, speed?: number): Promise<boolean> =>
+    startWith(() => launch?.(experiment) ?? requestStart(experiment, speed))
   const demonstrate = (request: DemonstrationRequest): Promise<boolean> =>
     startWith(() => apiClient().request('session.demonstrate', request))
 

@@ -51,7 +51,8 @@ import { isKnownOperation } from './mapping/standard-names.ts'
 import { TaggedUnions } from './mapping/tagged-unions.ts'
 import type { TextParsers } from './formats/text-parsers.ts'
 import { TimeScale } from './operations/time-scale.ts'
-import { mappedMeaning, skipTest, valueText, ValueTranslation } from './mapping/value-translation.ts'
+import { mappedMeaning, skipTest, ValueTranslation } from './mapping/value-translation.ts'
+import { valueText } from '../../../../core/history/value-text.ts'
 
 export interface BuilderOptions {
   readonly keyed: Keyed

@@ -22,7 +22,8 @@ import {
 } from './mapping/outcome-names.ts'
 import type { Column } from './mapping/record-fields.ts'
 import { standardName } from './mapping/standard-names.ts'
-import { mappedMeaning, namesColumn, scopeOf, valueText } from './mapping/value-translation.ts'
+import { mappedMeaning, namesColumn, scopeOf } from './mapping/value-translation.ts'
+import { valueText } from '../../../../core/history/value-text.ts'
 import type { OperationDraft } from './operations/operation-draft.ts'
 import { targetOf, type Guess } from './reading-report.ts'
 

@@ -16,8 +16,11 @@ import { chooseFiles } from '../../../../renderer/kit/files/file-dialog.ts'
 import { usePanes } from '../../../../renderer/stores/ui/use-panes.ts'
 import { useAnalysis } from '../stores/analysis.ts'
 import { useNotices } from '../../../../renderer/stores/ui/notices.ts'
+import { provideHistory } from '../../../../renderer/panels/history/shown-history.ts'
+import { useHistoryView } from '../panels/history-view.ts'
 
 const analysis = useAnalysis()
+provideHistory(analysis, useHistoryView())
 const notices = useNotices()
 const isNarrow = useMediaQuery('(width < 720px)')
 /** A run file has nothing to preview. */

@@ -6,7 +6,7 @@ import { counterexampleDetails, furtherReasons } from './counterexample-details.
 import { operationText } from '../../../../core/history/recorded-text.ts'
 import { useOperationLabels } from '../../../../renderer/panels/history/use-operation-labels.ts'
 import { useAnalysis } from '../stores/analysis.ts'
-import { useHistoryView } from '../../../../renderer/panels/history/history-view.ts'
+import { useHistoryView } from '../panels/history-view.ts'
 
 /** The counterexample of a verdict: the reasons, the edges of the cycle, and the operations involved. */
 const { verdict } = defineProps<{ verdict: Verdict }>()

@@ -6,7 +6,7 @@ import { drawOn, type DrawingContext } from '../../../../renderer/kit/drawing/dr
 import { t } from '../../../../renderer/kit/text/text.ts'
 import { colourOf } from '../../../../renderer/kit/drawing/theme-colours.ts'
 import { useAnalysis } from '../stores/analysis.ts'
-import { useHistoryView } from '../../../../renderer/panels/history/history-view.ts'
+import { useHistoryView } from '../panels/history-view.ts'
 import { useSettings } from '../../../../renderer/stores/ui/settings.ts'
 
 /** An overview strip of the whole history: the density of operations and the position of the counterexample. */

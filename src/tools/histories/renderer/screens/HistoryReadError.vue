@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { historyFormats, type HistoryFormat, type HistoryProblem } from '../../../../contract/history.ts'
+import { historyFormats, type HistoryFormat, type HistoryProblem } from '../../contract/history.ts'
 import { emptyReport } from '../../core/history/reading-report.ts'
 import { localize, t } from '../../../../renderer/kit/text/text.ts'
 import { useAnalysis } from '../stores/analysis.ts'

@@ -1,4 +1,4 @@
-import type { HistoryModelInfo } from '../../../../contract/history.ts'
+import type { HistoryModelInfo } from '../../contract/history.ts'
 import type { Language } from '../../../../core/text/language.ts'
 
 export interface TitledModel {

@@ -1,21 +1,21 @@
 import { defineStore } from 'pinia'
-import { computed, ref, shallowRef, watch } from 'vue'
+import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue'
 import type { RecordedOperation } from '../../../../core/history/recorded-history.ts'
 import { offeredModels } from '../../core/history/open-question.ts'
 import type { Verdict } from '../../../../core/model/verdict.ts'
+import type { HistoryProgress } from '../../../../contract/history.ts'
 import type {
   HistoryFormat,
   HistoryProblem,
-  HistoryProgress,
   HistoryCheckRequest,
   HistoryParseOptions,
   HistorySource,
   OpenedHistory,
-} from '../../../../contract/history.ts'
+} from '../../contract/history.ts'
 import { apiClient } from '../../../../renderer/api/api-client.ts'
 import { useStoredForm } from '../../../../renderer/kit/use-stored-form.ts'
 import { fetchOperations } from './fetch-operations.ts'
-import { sendFiles } from '../../../../renderer/stores/library/send-file.ts'
+import { sendFiles } from './send-files.ts'
 import { useHistoryModels } from './history-models.ts'
 import type { ChosenFile } from '../../../../renderer/kit/files/file-dialog.ts'
 
@@ -102,7 +102,7 @@ export const useAnalysis = defineStore('analysis', () => {
     choices.value = {}
   }
 
-  const listen = (): (() => void) => apiClient().listen('history', (update) => (progress.value = update))
+  onScopeDispose(apiClient().listen('history', (update) => (progress.value = update)))
 
   /** Several files are one history. */
   async function openFiles(...files: readonly ChosenFile[]): Promise<void> {
@@ -229,7 +229,6 @@ export const useAnalysis = defineStore('analysis', () => {
     name,
     format,
     checkOptions,
-    listen,
     restore,
     openFiles,
     openStored,

@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia'
 import { shallowRef } from 'vue'
-import type { HistoryModelInfo } from '../../../../contract/history.ts'
+import type { HistoryModelInfo } from '../../contract/history.ts'
 import { apiClient } from '../../../../renderer/api/api-client.ts'
 
 /** The descriptions of the history models. The checkers stay in the host. */

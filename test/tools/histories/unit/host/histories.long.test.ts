@@ -2,12 +2,12 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import type { HistoryProgress } from '../../../../../src/contract/history.ts'
 import type {
   HistoryProblem,
-  HistoryProgress,
   HistoryCheckRequest,
   OpenedHistory,
-} from '../../../../../src/contract/history.ts'
+} from '../../../../../src/tools/histories/contract/history.ts'
 import { formatText } from '../../../../../src/core/text/format.ts'
 import { HistoryService } from '../../../../../src/tools/histories/host/histories.ts'
 import { measure } from '../../../../../src/core/measure/measures.ts'

@@ -2,7 +2,7 @@
 import type { Json } from '../../../../../src/core/base/json.ts'
 import { prng, type Prng } from '../../../../../src/core/base/prng.ts'
 import type { Mapping } from '../../../../../src/tools/histories/core/history/mapping/mapping.ts'
-import { valueText } from '../../../../../src/tools/histories/core/history/mapping/value-translation.ts'
+import { valueText } from '../../../../../src/core/history/value-text.ts'
 
 interface Operation {
   client: number

@@ -1,5 +1,5 @@
 import { parseFlag } from '../../history/mapping/outcome-names.ts'
-import { valueText } from '../../history/mapping/value-translation.ts'
+import { valueText } from '../../../../../core/history/value-text.ts'
 import type { RecordedHistory, RecordedOperation } from '../../../../../core/history/recorded-history.ts'
 import { mutualExclusion } from '../workload/mutual-exclusion.ts'
 import { objectModel } from './object-model.ts'

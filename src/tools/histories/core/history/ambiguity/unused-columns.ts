@@ -4,7 +4,7 @@ import { evidenceMin, explain, sampleSize } from '../explanation.ts'
 import { quoted } from '../history-problem.ts'
 import { isAnnotation, nameWords } from '../mapping/field-names.ts'
 import type { Mapping } from '../mapping/mapping.ts'
-import { valueText } from '../mapping/value-translation.ts'
+import { valueText } from '../../../../../core/history/value-text.ts'
 import type { OperationDraft } from '../operations/operation-draft.ts'
 import { isStatement } from '../operations/statement-groups.ts'
 import {

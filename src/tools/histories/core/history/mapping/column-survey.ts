@@ -1,6 +1,6 @@
 import { isJsonObject, type Json } from '../../../../../core/base/json.ts'
 import type { Members } from './record-fields.ts'
-import { valueText } from './value-translation.ts'
+import { valueText } from '../../../../../core/history/value-text.ts'
 
 /** A column with more distinct values than this holds data, not codes. */
 export const listedValuesMax = 50

@@ -8,7 +8,7 @@ import type { ColumnMap, ReadColumn } from '../reading-report.ts'
 import type { RecordedOperation } from '../../../../../core/history/recorded-history.ts'
 import { skipMeaning, type Mapping, type ValueMap } from './mapping.ts'
 import { isKnownOperation, operationInName, standardName } from './standard-names.ts'
-import { valueText } from './value-translation.ts'
+import { valueText } from '../../../../../core/history/value-text.ts'
 
 type Operation = RecordedOperation & Partial<Pick<OperationDraft, 'rest'>>
 type Operations = readonly Operation[]

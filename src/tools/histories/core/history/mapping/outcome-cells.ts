@@ -1,7 +1,7 @@
 import type { Outcome } from '../../../../../core/model/operation.ts'
 import type { OperationDraft } from '../operations/operation-draft.ts'
 import type { Column, Members, RecordFields } from './record-fields.ts'
-import { valueText } from './value-translation.ts'
+import { valueText } from '../../../../../core/history/value-text.ts'
 
 /** The records that agree in every column that says how an operation ended. */
 export interface RecordKind {

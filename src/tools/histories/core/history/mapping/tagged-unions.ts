@@ -4,7 +4,7 @@ import type { ColumnMap } from '../reading-report.ts'
 import { recogniseColumn } from './field-names.ts'
 import type { Members } from './record-fields.ts'
 import { isKnownOperation, operationInName } from './standard-names.ts'
-import { valueText } from './value-translation.ts'
+import { valueText } from '../../../../../core/history/value-text.ts'
 
 type Entry = [name: string, value: Json | undefined]
 

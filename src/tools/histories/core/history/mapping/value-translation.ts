@@ -5,6 +5,7 @@ import { optionsText, otherValues, skipMeaning, type ValueMap, type ValueMaps } 
 import { isOutcome, outcomeFromName, withoutPointZero } from './outcome-names.ts'
 import { standardName } from './standard-names.ts'
 import type { Column, Fields, Members, RecordFields } from './record-fields.ts'
+import { valueText } from '../../../../../core/history/value-text.ts'
 
 interface TranslationRule {
   /** The column reference as the user wrote it. */
@@ -150,12 +151,6 @@ export function scopeOf(subject: string): { name: string; operation: string | nu
   return separator < 1
     ? { name: subject, operation: null }
     : { name: subject.slice(0, separator), operation: standardName(subject.slice(separator + 1)) }
-}
-
-/** Formats a value as it is written in a value map. */
-export function valueText(value: Json | undefined): string {
-  if (typeof value === 'string') return value
-  return value === null || value === undefined ? '' : JSON.stringify(value)
 }
 
 /**

@@ -8,7 +8,7 @@ import type { CollectionHeader } from '../formats/collection-line.ts'
 import { parseError, quoted, describeValue, type TextLocation } from '../history-problem.ts'
 import { optionsText } from '../mapping/mapping.ts'
 import type { Fields } from '../mapping/record-fields.ts'
-import { valueText } from '../mapping/value-translation.ts'
+import { valueText } from '../../../../../core/history/value-text.ts'
 import type { TimeUnit } from '../reading-report.ts'
 import { withoutColons, withoutReadResults, withReadPlaceholders } from './event-pairing.ts'
 import {

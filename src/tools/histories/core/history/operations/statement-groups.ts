@@ -3,7 +3,7 @@ import type { Json } from '../../../../../core/base/json.ts'
 import type { Outcome } from '../../../../../core/model/operation.ts'
 import { parseError, quoted } from '../history-problem.ts'
 import { standardName, standardNames } from '../mapping/standard-names.ts'
-import { valueText } from '../mapping/value-translation.ts'
+import { valueText } from '../../../../../core/history/value-text.ts'
 import { withoutReadResults } from './event-pairing.ts'
 import type { OperationDraft } from './operation-draft.ts'
 

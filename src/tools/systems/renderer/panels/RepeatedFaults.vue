@@ -8,13 +8,13 @@ import {
   nemesisIntervalMin,
   nemesisOnLinks,
   type Nemesis,
-} from '../../../core/model/external/maelstrom-settings.ts'
-import { apiClient } from '../../api/api-client.ts'
-import NumberField from '../../kit/NumberField.vue'
-import { t } from '../../kit/text/text.ts'
-import { useStoredForm } from '../../kit/use-stored-form.ts'
-import { useDraft } from '../../stores/experiment/draft.ts'
-import SettingsFold from './SettingsFold.vue'
+} from '../../../../core/model/external/maelstrom-settings.ts'
+import { apiClient } from '../../../../renderer/api/api-client.ts'
+import NumberField from '../../../../renderer/kit/NumberField.vue'
+import { t } from '../../../../renderer/kit/text/text.ts'
+import { useStoredForm } from '../../../../renderer/kit/use-stored-form.ts'
+import { useDraft } from '../../../../renderer/stores/experiment/draft.ts'
+import SettingsFold from '../../../../renderer/panels/experiment/SettingsFold.vue'
 
 const draft = useDraft()
 const form = useStoredForm('repeatedFaults', { kinds: [] as Nemesis[], intervalSeconds: 3 })
