@@ -160,7 +160,7 @@ export function checkServiceAnswer(
           isHarm(outage!) && when === periodText(outage!) && isRounded(number, unit, lengthUs(outage!)),
       ],
       [
-        /The other ([\d.]+)\ss was lost outside the (outages?), while some clients were not served on time/,
+        /The other ([\d.]+)\ss was lost outside the (outages?)/,
         (number, noun) =>
           isRounded(
             number,

@@ -1,4 +1,7 @@
 /** The answer about service, its explanation and its figures are all about one harm. Each case has its opposite. */
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { gunzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { withOutageShares } from '../../../src/core/experiment/blame/stored-blame.ts'
@@ -17,6 +20,8 @@ import { validExperiment } from '../../../src/host/experiments/experiment-text.t
 import { sequenceWithStates } from '../../../src/host/replay/run-sequence.ts'
 import { sequenceLines } from '../../../src/core/narrative/sequence/sequence-text.ts'
 import { valueText } from '../../../src/core/narrative/sequence/fields.ts'
+import { renderRunReport } from '../../../src/host/run-store/run-report.ts'
+import { temporaryFolder } from '../../../src/platform/node/folders.ts'
 import { curveArea } from '../../storm/statements/curve-area.ts'
 import { experimentFile } from '../experiment/experiment-file.ts'
 import { runExperiment } from '../host/traced-run.ts'
@@ -354,6 +359,16 @@ describe('the end of a loss', () => {
   })
 })
 
+test('a request that a fault catches is no loss before any move', () => {
+  // A request of 1.95 s fails at 2 s, when its node is wiped.
+  const stored = 'test/released/001e295a/data/runs/20261226-185516-a62184.faultline.gz'
+  using folder = temporaryFolder('faultline-caught-')
+  const path = join(folder.path, 'run.faultline')
+  writeFileSync(path, gunzipSync(readFileSync(stored)))
+  const why = /Why\?.*/.exec([...renderRunReport(path, 'md', 'en')].join(''))![0]
+  expect(why).toMatch(/n1 and n2 were down(?!.*Clients also)/)
+})
+
 test('the answer says how much of the time was lost outside the outage, if the two differ', async () => {
   const { service, measures } = await told(
     cluster('two-phase-commit', { faults: [crash('n1', 2_000, 3_000)] }),
@@ -361,7 +376,7 @@ test('the answer says how much of the time was lost outside the outage, if the t
   const curve = measures.curves!.served
   const restUs = curveArea(curve, { fromUs: service.harm!.untilUs, untilUs: 6e6 }).lostUs
   expect(restUs).toBeGreaterThan(10_000)
-  expect(service.text).toContain(`The other ${(restUs / 1e6).toFixed(2)} s was lost outside the outage,`)
+  expect(service.text).toContain(`The other ${(restUs / 1e6).toFixed(2)} s was lost outside the outage.`)
   expect((await file('early-outage')).service.text).not.toContain('The other')
 })
 
