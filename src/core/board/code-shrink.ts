@@ -1,4 +1,8 @@
-/** Shrinks a failure on the board, one replay at a time, so that a caller can stop or pause it anywhere. */
+/**
+ * Shrinks a failure on the board, one replay at a time, so that a caller can stop or pause it anywhere. The test has
+ * shrunk its run already, but one that is no script still comes to hundreds of moves.
+ */
+import { chunksOf, groupsOf, pairsOf, type Grouping } from '../base/removals.ts'
 import type { Engine } from '../code/engine.ts'
 import type { ProtocolCode } from '../code/manifest.ts'
 import { settleMove, type FailurePlay } from '../lab/board/code-board.ts'
@@ -59,14 +63,14 @@ class PlayShrinker {
   *shrink(): Generator<FailurePlay, void> {
     if (this.#best.symptom === null) return
     yield* this.#remove(this.#best.moves)
+    const current = (): readonly ListedMove[] => this.#best.moves
     for (let before = Infinity; this.#best.moves.length < before;) {
       before = this.#best.moves.length
       yield* this.#simplify()
-      for (const groupOf of groupings) yield* this.#removeGroups(groupOf)
+      for (const group of groupsOf(current, groupings)) yield* this.#remove(group)
       yield* this.#foldRepeats()
-      // Removing an input also removes the messages that follow from it, so inputs go first.
-      yield* this.#removeChunks(({ sender }) => sender === undefined)
-      yield* this.#removeChunks(({ sender }) => sender !== undefined)
+      for (const { chunk, size } of chunksOf(current, ({ sender }) => sender !== undefined))
+        yield* this.#remove(chunk, size > 1)
       yield* this.#lowerCounts()
       if (this.#best.moves.length === before) yield* this.#removeWithSubstitutes()
       if (this.#best.moves.length === before) yield* this.#removePairs()
@@ -89,32 +93,15 @@ class PlayShrinker {
     }
   }
 
-  *#removeGroups(groupOf: (move: ListedMove) => string | null): Generator<FailurePlay, void> {
-    for (const group of new Set(this.#best.moves.map(groupOf)))
-      if (group !== null) yield* this.#remove(this.#best.moves.filter((move) => groupOf(move) === group))
-  }
-
-  /** Removes halves, then quarters, and so on. Later moves go first, since fewer others depend on them. */
-  *#removeChunks(isCandidate: (move: ListedMove) => boolean): Generator<FailurePlay, void> {
-    for (let size = Infinity; size > 1;) {
-      const candidates = this.#best.moves.filter(isCandidate)
-      size = Math.ceil(Math.min(size, candidates.length) / 2)
-      for (let end = candidates.length; end > 0; end -= size)
-        yield* this.#remove(candidates.slice(Math.max(0, end - size), end), size > 1)
-    }
-  }
-
   /** A move can be needed only for a message that another also sends. */
   *#removeWithSubstitutes(): Generator<FailurePlay, void> {
     for (const move of this.#best.moves.toReversed())
       if (this.#best.moves.some(({ sender }) => sender?.move === move.id)) yield* this.#remove([move], true)
   }
 
-  /** Two inputs can be needed only by each other, such as two elections that keep two nodes' terms equal. */
   *#removePairs(): Generator<FailurePlay, void> {
     const inputs = this.#best.moves.filter(({ sender }) => sender === undefined)
-    for (const [i, first] of inputs.entries())
-      for (const second of inputs.slice(i + 1, i + 1 + pairDistanceMax)) yield* this.#remove([first, second])
+    for (const pair of pairsOf(inputs, pairDistanceMax)) yield* this.#remove(pair)
   }
 
   /** Folds each stretch of requests and deliveries. If the order within one matters, its halves are tried. */
@@ -199,8 +186,7 @@ function kindOf(move: ListedMove): string | null {
       : null
 }
 
-/** Sets of moves that often play no part as a whole. */
-const groupings: readonly ((move: ListedMove) => string | null)[] = [
+const groupings: readonly Grouping<ListedMove>[] = [
   (move) => (verbOf(move) === 'fire' ? objectOf(move).replace(/^\S+ /, '') : null),
   (move) =>
     ['crash', 'restart', 'drop', 'duplicate', 'request'].includes(verbOf(move)) ? verbOf(move) : null,

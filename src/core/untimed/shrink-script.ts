@@ -1,4 +1,5 @@
 /** Shrinks a script over its single messages, timers, requests and restarts, in the untimed model. */
+import { chunksOf, groupsOf, pairsOf, type Grouping } from '../base/removals.ts'
 import { playScript, type UntimedRun } from './play-script.ts'
 import type { Action, ScriptRules } from './script.ts'
 import type { UntimedSetup } from './untimed-setup.ts'
@@ -47,12 +48,11 @@ class ScriptShrinker {
   async shrink(script: readonly Action[]): Promise<UntimedRun | null> {
     // A script gives its requests to other clients, which can already rename a timer.
     if (!(await this.#try(script)) && !(await this.#try(script, true))) return null
+    const current = (): readonly Action[] => this.#script
     for (let before = Infinity; this.#script.length < before && !this.#isStopped;) {
       before = this.#script.length
-      for (const groupOf of groupings) await this.#removeGroups(groupOf)
-      // Removing an input also removes the messages that follow from it, so inputs go first.
-      await this.#removeChunks(({ kind }) => kind !== 'deliver')
-      await this.#removeChunks(({ kind }) => kind === 'deliver')
+      for (const group of groupsOf(current, groupings)) await this.#remove(group)
+      for (const { chunk } of chunksOf(current, ({ kind }) => kind === 'deliver')) await this.#remove(chunk)
       if (this.#script.length === before) await this.#removeWithSubstitutes()
       if (this.#script.length === before) await this.#removePairs()
     }
@@ -73,31 +73,14 @@ class ScriptShrinker {
     }
   }
 
-  async #removeGroups(groupOf: (action: Action) => string | number | null): Promise<void> {
-    for (const group of new Set(this.#script.map(groupOf)))
-      if (group !== null) await this.#remove(this.#script.filter((action) => groupOf(action) === group))
-  }
-
-  /** Removes halves, then quarters, and so on. Later actions go first, since fewer others depend on them. */
-  async #removeChunks(isCandidate: (action: Action) => boolean): Promise<void> {
-    for (let size = Infinity; size > 1;) {
-      const candidates = this.#script.filter(isCandidate)
-      size = Math.ceil(Math.min(size, candidates.length) / 2)
-      for (let end = candidates.length; end > 0; end -= size)
-        await this.#remove(candidates.slice(Math.max(0, end - size), end))
-    }
-  }
-
   /** An action can be needed only for a message that another also sends, as a read is for a leader's next append. */
   async #removeWithSubstitutes(): Promise<void> {
     for (const action of this.#script.toReversed()) await this.#remove([action], true)
   }
 
-  /** Two inputs can be needed only by each other, such as two elections that keep two nodes' terms equal. */
   async #removePairs(): Promise<void> {
     const inputs = this.#script.filter(({ kind }) => kind === 'fire' || kind === 'request')
-    for (const [i, first] of inputs.entries())
-      for (const second of inputs.slice(i + 1, i + 1 + pairDistanceMax)) await this.#remove([first, second])
+    for (const pair of pairsOf(inputs, pairDistanceMax)) await this.#remove(pair)
   }
 
   async #remove(actions: readonly Action[], substitutes = false): Promise<void> {
@@ -126,8 +109,7 @@ function isOwnMessage(action: Action): boolean {
 
 const pairDistanceMax = 6
 
-/** Sets of actions that often play no part as a whole. */
-const groupings: readonly ((action: Action) => string | number | null)[] = [
+const groupings: readonly Grouping<Action>[] = [
   (action) => (action.kind === 'fire' ? action.timer : action.kind === 'deliver' ? null : action.kind),
   (action) => (action.kind === 'request' && 'key' in action.operation ? action.operation.key : null),
   (action) => (action.kind === 'request' ? action.operation.f : null),
