@@ -24,8 +24,7 @@ export function threadChunks(entries: readonly string[]): Rolldown.CodeSplitting
     // The modules of a single entry may start it, or import Electron.
     if (importers.length < 2) return null
     const key = importers.join()
-    if (!names.has(key)) names.set(key, `shared${names.size}`)
-    return names.get(key)!
+    return names.getOrInsertComputed(key, () => `shared${names.size}`)
   }
 
   return { includeDependenciesRecursively: false, groups: [{ name }] }

@@ -44,8 +44,7 @@ export function startHostWorker(language: Settings['language']): AppBridge {
       return channel === 'runs.file' || channel === 'runs.reportFile' ? withObjectUrl(response) : response
     },
     listen(stream, listener) {
-      const subscribers = listeners.get(stream) ?? new Set()
-      listeners.set(stream, subscribers.add(listener))
+      const subscribers = listeners.getOrInsert(stream, new Set()).add(listener)
       for (const notification of early) if (notification.stream === stream) listener(notification.frame)
       early = early.filter((notification) => notification.stream !== stream)
       return () => subscribers.delete(listener)

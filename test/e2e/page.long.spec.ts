@@ -34,6 +34,19 @@ test('The web edition has the content security policy of the app, and the licenc
   expect(await textOf('fonts-licence.txt')).toContain('SIL OPEN FONT LICENSE')
 })
 
+test('A browser without the newest methods is told so, in place of a blank page', async ({ app }) => {
+  await app.addInitScript(() => {
+    for (const { prototype } of [Map, WeakMap])
+      for (const name of ['getOrInsert', 'getOrInsertComputed']) Reflect.deleteProperty(prototype, name)
+    for (const name of ['toBase64', 'toHex']) Reflect.deleteProperty(Uint8Array.prototype, name)
+    Reflect.deleteProperty(Uint8Array, 'fromBase64')
+    Reflect.deleteProperty(RegExp, 'escape')
+  })
+  await app.reload()
+  const features = 'Map.getOrInsert, Uint8Array.fromBase64'
+  await expect(app.locator('#app')).toHaveText(t('browser.unsupported', { features }))
+})
+
 test(
   'The web edition simulates a demonstration, without its rule and then with it',
   { tag: '@soak' },

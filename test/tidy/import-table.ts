@@ -90,7 +90,6 @@ const rendererPackages = [
   '@lezer/highlight',
   '@tanstack/vue-virtual',
   '@vueuse/core',
-  'base64-js',
   'cytoscape',
   'd3-array',
   'docx',
@@ -386,7 +385,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
   },
   'platform/web': {
     zones: ['core/base', 'core/text', 'core/model', 'contract', 'platform'],
-    packages: ['@noble/hashes', '@sqlite.org/sqlite-wasm', 'base64-js', 'fflate', 'virtual:messages'],
+    packages: ['@noble/hashes', '@sqlite.org/sqlite-wasm', 'fflate', 'virtual:messages'],
   },
   drivers: { zones: [...core, 'contract', 'platform', 'drivers/code', 'drivers/live/*'] },
   // A tool's driver.

@@ -71,8 +71,7 @@ export class DataDigest {
   }
 
   #addText(text: string): void {
-    let stringId = this.#stringIds.get(text)
-    if (stringId === undefined) this.#stringIds.set(text, (stringId = this.#stringIds.size))
+    const stringId = this.#stringIds.getOrInsert(text, this.#stringIds.size)
     this.#mix(~stringId)
   }
 

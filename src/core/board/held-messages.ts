@@ -22,8 +22,7 @@ export class HeldMessages {
         const nth = this.#counts.get(link) ?? 0
         this.#counts.set(link, nth + 1)
         this.#sent.set(event.id, { link, sender: { move, nth } })
-        if (!this.#held.has(link)) this.#held.set(link, [])
-        this.#held.get(link)!.push(event.id)
+        this.#held.getOrInsert(link, []).push(event.id)
       } else if ((event.kind === 'delivered' || event.kind === 'dropped') && event.id !== keptId) {
         const ids = this.#held.get(this.#sent.get(event.id)!.link)!
         if (ids.includes(event.id)) ids.splice(ids.indexOf(event.id), 1)

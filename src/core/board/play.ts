@@ -452,8 +452,7 @@ export class Play<Rules extends BoardRules = BoardRules> {
   }
 
   #operationsOf(client: ClientId): ClientOperation[] {
-    if (!this.#operations.has(client)) this.#operations.set(client, [])
-    return this.#operations.get(client)!
+    return this.#operations.getOrInsert(client, [])
   }
 }
 

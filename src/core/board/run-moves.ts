@@ -81,7 +81,7 @@ class MoveRecorder {
   onEffects(node: NodeId, effects: readonly Effect[]): void {
     const move = this.#current.get(node)
     const counts = new Map<string, number>()
-    if (!this.#unsent.has(node)) this.#unsent.set(node, [])
+    this.#unsent.getOrInsert(node, [])
     for (const effect of effects) {
       if (effect.kind !== 'send' && effect.kind !== 'reply') continue
       const key = effect.kind === 'send' ? `${effect.to} ${effect.message.type}` : effect.client

@@ -48,8 +48,7 @@ export class ClientTracker {
       for (const client of this.#clients.values())
         if (client.callsUs.delete(event.node)) client.inDoubt = true
     } else if (kind === 'intervened' && event.deed.kind === 'ask') {
-      const client = this.#clients.get(event.deed.client) ?? unused()
-      this.#clients.set(event.deed.client, client)
+      const client = this.#clients.getOrInsertComputed(event.deed.client, unused)
       const isRetry = client.isDirected && event.deed.node !== undefined && event.deed.once !== true
       if (!isRetry) client.queued.push(event.deed)
     } else if (kind === 'invoked' || kind === 'completed') this.#onOperation(event)

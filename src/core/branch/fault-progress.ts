@@ -55,7 +55,7 @@ export class FaultProgress {
   }
 
   of(id: NodeId): NodeProgress {
-    const node = this.#nodes.get(id) ?? {
+    return this.#nodes.getOrInsertComputed(id, () => ({
       isUp: false,
       isStopped: false,
       isCrashDue: false,
@@ -64,9 +64,7 @@ export class FaultProgress {
       disk: healthyDisk,
       dueClockChanges: [],
       dueCommands: [],
-    }
-    this.#nodes.set(id, node)
-    return node
+    }))
   }
 
   /** Advances the faults that take their targets in turn, which no event records. */

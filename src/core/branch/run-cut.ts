@@ -233,8 +233,7 @@ export class RunCut {
   }
 
   #onDurable(event: EventOf<'synced' | 'crashed'>): void {
-    const versions = this.#rowVersions.get(event.node) ?? new Map<string, number>()
-    this.#rowVersions.set(event.node, versions)
+    const versions = this.#rowVersions.getOrInsertComputed(event.node, () => new Map<string, number>())
     const isSettled = ({ node, version }: EventOf<'wrote'>): boolean =>
       node === event.node && (event.kind === 'crashed' || version <= event.upTo)
     for (const { version, writes } of this.#unsynced.filter(isSettled))

@@ -284,7 +284,6 @@ class SeedMonitor {
         ? textFor('code.busiestMessage', { type: event.message.type, from: event.from, to: event.to })
         : textFor('code.busiestTimer', { timer: event.timer, node: event.node })
     const key = JSON.stringify(text)
-    if (!this.#lastInputs.has(key)) this.#lastInputs.set(key, { text, count: 0 })
-    this.#lastInputs.get(key)!.count++
+    this.#lastInputs.getOrInsertComputed(key, () => ({ text, count: 0 })).count++
   }
 }

@@ -40,7 +40,7 @@ export function failedLine(stack: string, source: string, member: string | null)
 export function memberLine(source: string, member: string | null): number | null {
   if (member === null) return null
   const lines = sourceLines(source)
-  const name = member.replace(/[^\w\s]/g, '\\$&')
+  const name = RegExp.escape(member)
   const definition = new RegExp(`(^|[{,]|async|function)\\s*['"]?${name}['"]?\\s*[:(]`)
   const start = Math.max(
     0,

@@ -181,8 +181,7 @@ class ContinuationSampler {
   }
 
   async #fails(atUs: number, continuation: number): Promise<boolean> {
-    const results = this.#results.get(atUs) ?? []
-    this.#results.set(atUs, results)
+    const results = this.#results.getOrInsert(atUs, [])
     results[continuation] ??= failsWithSeed(this.#experiment, this.#checks, atUs, continuation + 1)
     await this.#onProgress(Math.min(1, this.#results.size / this.#expectedPoints))
     return results[continuation]

@@ -101,7 +101,7 @@ export class Network<M extends Addressed = Addressed> {
 
   /** Gives an own client the latencies of its home node. */
   place(client: Address, home: Address): void {
-    if (!this.#homes.has(client)) this.#homes.set(client, home)
+    this.#homes.getOrInsert(client, home)
   }
 
   add(id: string, rule: NetworkRule): void {
@@ -182,15 +182,13 @@ export class Network<M extends Addressed = Addressed> {
   }
 
   #rulesOn(from: Address, to: Address): readonly ActiveRule[] {
-    let byReceiver = this.#rulesByLink.get(from)
-    if (byReceiver === undefined)
-      this.#rulesByLink.set(from, (byReceiver = new Map<Address, readonly ActiveRule[]>()))
-    let rules = byReceiver.get(to)
-    if (rules === undefined) {
-      rules = [...this.#rules.values()].filter(({ links }) => links.has(link(from, to)))
-      byReceiver.set(to, rules)
-    }
-    return rules
+    const byReceiver = this.#rulesByLink.getOrInsertComputed(
+      from,
+      () => new Map<Address, readonly ActiveRule[]>(),
+    )
+    return byReceiver.getOrInsertComputed(to, () =>
+      [...this.#rules.values()].filter(({ links }) => links.has(link(from, to))),
+    )
   }
 
   /** Decides how a message is delivered. `readMessage` is called only by the few rules that need its content. */

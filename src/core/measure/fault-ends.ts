@@ -16,7 +16,7 @@ export function withRealEnds(faults: readonly FaultReport[], events: readonly Tr
   const changes = new Map<NodeId, StatusChange[]>()
   for (const event of events)
     if (event.kind === 'crashed' || event.kind === 'refused' || event.kind === 'started')
-      (changes.get(event.node) ?? changes.set(event.node, []).get(event.node)!).push(event)
+      changes.getOrInsert(event.node, []).push(event)
   const ownEndUs = (report: FaultReport): number => {
     const { kind, targets, fromUs } = report
     if (isInstant(kind)) return fromUs

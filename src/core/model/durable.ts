@@ -34,8 +34,7 @@ export function emptyDisk(tables: TableSpec): DiskImage {
 
 /** Applies one write in place. */
 export function applyWrite(disk: DiskImage, write: DurableWrite): void {
-  let table = disk.get(write.table)
-  if (table === undefined) disk.set(write.table, (table = new Map<Key, Json>()))
+  const table = disk.getOrInsertComputed(write.table, () => new Map<Key, Json>())
   switch (write.kind) {
     case 'put':
       table.set(write.key, write.value)

@@ -481,9 +481,7 @@ export class ReplayedNode {
 
   #enqueueOutgoing(to: Address, message: StepOutput<Message>): void {
     const { outbox } = this.#replayState
-    const others = outbox.get(to)
-    if (others === undefined) outbox.set(to, [message])
-    else others.push(message)
+    outbox.getOrInsert(to, []).push(message)
   }
 }
 

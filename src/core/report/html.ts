@@ -51,8 +51,10 @@ export function htmlPage(
   written = new WeakMap<readonly Block[], WrittenBlocks>(),
 ): HtmlPage {
   const writtenOf = ({ blocks }: Section): WrittenBlocks => {
-    if (!written.has(blocks)) written.set(blocks, { html: blocks.map(blockHtml), styles: stylesOf(blocks) })
-    return written.get(blocks)!
+    return written.getOrInsertComputed(blocks, () => ({
+      html: blocks.map(blockHtml),
+      styles: stylesOf(blocks),
+    }))
   }
   const { title, subtitle, byline, footer, sections } = report
   const lines = [byline, subtitle].map((text) => text !== '' && element('span', {}, text))

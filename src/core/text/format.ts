@@ -58,6 +58,7 @@ function partsOf({ key, values }: CatalogueText, context: Context): Part[] {
 const parsed = new Map<string, readonly Token[]>()
 
 function tokensOf(message: string): readonly Token[] {
+  // Without `getOrInsertComputed`, because this module also tells a browser that it lacks that method.
   const tokens = parsed.get(message) ?? parse(message)
   parsed.set(message, tokens)
   return tokens

@@ -36,9 +36,12 @@ export function textWidth(text: string, { size, isBold = false, isMono = false }
 }
 
 function advanceOf(character: string): number | null {
-  if (!knownAdvances.has(character))
-    knownAdvances.set(character, advances.find(([characters]) => characters.test(character))?.[1] ?? null)
-  return knownAdvances.get(character) ?? null
+  return (
+    knownAdvances.getOrInsertComputed(
+      character,
+      () => advances.find(([characters]) => characters.test(character))?.[1] ?? null,
+    ) ?? null
+  )
 }
 
 /** The text, or as much of it as fits before an ellipsis. */

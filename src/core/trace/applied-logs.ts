@@ -112,10 +112,11 @@ export class AppliedLogs {
   }
 
   #replica(node: NodeId): Replica {
-    let replica = this.#replicas.get(node)
-    if (replica === undefined)
-      this.#replicas.set(node, (replica = { log: [], versions: new Map(), sessions: new Map() }))
-    return replica
+    return this.#replicas.getOrInsertComputed(node, () => ({
+      log: [],
+      versions: new Map(),
+      sessions: new Map(),
+    }))
   }
 
   #newEntry({ log, versions, sessions }: Replica, command: LoggedCommand | null, epoch: number): Entry {

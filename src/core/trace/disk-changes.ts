@@ -22,8 +22,7 @@ export class DiskChanges {
 
   /** Returns the rows that a `wrote` event changes; none for any other event. */
   observe(event: TraceEvent & { readonly node: NodeId }): RowChange[] {
-    let disk = this.#disks.get(event.node)
-    if (disk === undefined) this.#disks.set(event.node, (disk = { contents: new Map(), unsynced: [] }))
+    const disk = this.#disks.getOrInsertComputed(event.node, () => ({ contents: new Map(), unsynced: [] }))
     const { contents, unsynced } = disk
     if (event.kind === 'wrote') {
       const changes = event.writes.flatMap((write) => apply(contents, write, event.version))

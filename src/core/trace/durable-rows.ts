@@ -16,8 +16,7 @@ export function durableRows(
   const disks = new Map<NodeId, Map<Key, Json | undefined>>()
   const apply = (node: NodeId, write: DurableWrite): void => {
     if (write.table !== table) return
-    let rows = disks.get(node)
-    if (rows === undefined) disks.set(node, (rows = new Map<Key, Json | undefined>()))
+    const rows = disks.getOrInsertComputed(node, () => new Map<Key, Json | undefined>())
     const row = write.kind === 'put' && damageOf(write.value) === null ? write.value : undefined
     onChange(node, write.key, row, rows.get(write.key))
     rows.set(write.key, row)

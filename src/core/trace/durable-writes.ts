@@ -10,9 +10,7 @@ export function onDurableWrites(
   return (event) => {
     const { kind } = event
     if (kind === 'wrote') {
-      const list = waiting.get(event.node)
-      if (list === undefined) waiting.set(event.node, [event])
-      else list.push(event)
+      waiting.getOrInsert(event.node, []).push(event)
       return
     }
     if (kind !== 'synced' && kind !== 'crashed') return

@@ -76,8 +76,7 @@ export class LoggedWrites {
   /** Some node has applied that entry to its state machine. */
   applied(index: number, command: LoggedCommand | null, epoch = 0): void {
     this.#latest.set(index, command)
-    let commands = this.#applied.get(epoch)
-    if (commands === undefined) this.#applied.set(epoch, (commands = new Map<number, LoggedCommand | null>()))
+    const commands = this.#applied.getOrInsertComputed(epoch, () => new Map<number, LoggedCommand | null>())
     const known = commands.get(index)
     if (known === undefined) {
       commands.set(index, command)
@@ -146,8 +145,7 @@ export class LoggedWrites {
   }
 
   #place(index: number, { client, seq }: LoggedCommand): void {
-    let bySeq = this.#indexes.get(client)
-    if (bySeq === undefined) this.#indexes.set(client, (bySeq = []))
+    const bySeq = this.#indexes.getOrInsert(client, [])
     const indexes = bySeq[seq]
     if (indexes === undefined) bySeq[seq] = [index]
     else if (!indexes.includes(index)) indexes.push(index)

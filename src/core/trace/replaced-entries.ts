@@ -38,8 +38,7 @@ export function replacedEntries(
   const replaced = new Set<number>()
   const onWriteEvent = onDurableWrites((node, write) => {
     if (write.table !== table) return
-    let disk = disks.get(node)
-    if (disk === undefined) disks.set(node, (disk = new Map()))
+    const disk = disks.getOrInsertComputed(node, () => new Map())
     const before = disk.get(table)?.get(write.key)
     const overwrites = write.kind === 'put' && before !== undefined && damageOf(before) === null
     if (overwrites && !log.sameCommand(before, write.value)) replaced.add(write.key as number)

@@ -74,8 +74,6 @@ export class PerDisk<T> extends Map<NodeId, T> {
   }
 
   of(node: NodeId): T {
-    let value = this.get(node)
-    if (value === undefined) this.set(node, (value = this.#create()))
-    return value
+    return this.getOrInsertComputed(node, () => this.#create())
   }
 }

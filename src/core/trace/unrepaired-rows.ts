@@ -24,8 +24,7 @@ export class UnrepairedRows {
     if (this.#damagedRows.size > 0 && 'node' in event && this.#damagedRows.has(event.node))
       this.#onWriteEvent(event)
     if (event.kind !== 'damaged') return
-    const damagedRows = this.#damagedRows.get(event.node) ?? emptyDisk({})
-    this.#damagedRows.set(event.node, damagedRows)
+    const damagedRows = this.#damagedRows.getOrInsertComputed(event.node, () => emptyDisk({}))
     for (const write of event.writes) {
       if (write.kind !== 'put') continue
       const damage = damageOf(write.value)

@@ -101,8 +101,7 @@ export class RowList {
 
   #group(parts: readonly unknown[]): OpenRow[] {
     const key = JSON.stringify(parts)
-    if (!this.#groups.has(key)) this.#groups.set(key, [])
-    return this.#groups.get(key)!
+    return this.#groups.getOrInsert(key, [])
   }
 
   #start(item: Item, content: RowContent, { sameTemplate, sameWords }: LikeRows): OpenRow {
@@ -114,7 +113,7 @@ export class RowList {
       ...content,
       weight: mergedWeight(content.weight, item, { isExpanded, isSeenBefore }),
     })
-    if (!this.#firstRows.has(item.template)) this.#firstRows.set(item.template, row)
+    this.#firstRows.getOrInsert(item.template, row)
     sameTemplate.push(row)
     sameWords.push(row)
     return row

@@ -23,8 +23,7 @@ export async function withStormLanes<T>(
   const threads = new Map<number, CampaignWorker>()
   const lanes = Array.from({ length: workers }, (_, lane) => async (seed: StormSeed) => {
     throwIfAborted(signal)
-    if (!threads.has(lane)) threads.set(lane, startWorker(signal))
-    return threads.get(lane)!.call('storm', seed)
+    return threads.getOrInsertComputed(lane, () => startWorker(signal)).call('storm', seed)
   })
   try {
     return await use(({ firstSeed, lastSeed, keepGoing, ...work }) =>

@@ -272,9 +272,7 @@ class CheckedHistories {
   readonly #cache = new Map<HistoryStep, Promise<LabHistory>>()
 
   of(step: HistoryStep): Promise<LabHistory> {
-    const cached = this.#cache.get(step) ?? checkedHistory(step)
-    this.#cache.set(step, cached)
-    return cached
+    return this.#cache.getOrInsertComputed(step, () => checkedHistory(step))
   }
 
   forget(step: HistoryStep): void {

@@ -38,8 +38,7 @@ export function puzzlesApi(registry: LabRegistry, progress: LabProgressStore): P
   const open = (id: string, stepId: string) => {
     const { lab, step } = registry.step(id, stepId, ['puzzle'])
     const key = `${lab.hash} ${stepId} ${step.seed}`
-    const puzzle = puzzles.get(key) ?? playablePuzzle(lab, step)
-    puzzles.set(key, puzzle)
+    const puzzle = puzzles.getOrInsertComputed(key, () => playablePuzzle(lab, step))
     const save = (play: StoredPlay): PuzzleView => {
       const result = puzzleResult(puzzle, play)
       progress.onPlayed(lab, stepId, { ...play, points: result.score.points }, result.passed)

@@ -61,15 +61,13 @@ const filesByFolder = new Map<string, readonly PlayFile[]>()
 
 export function playFiles(folder = joinPath(resourcesFolder, 'plays')): readonly PlayFile[] {
   const position = ({ protocol }: PlayFile): number => [...displayOrder, protocol].indexOf(protocol)
-  const files =
-    filesByFolder.get(folder) ??
+  return filesByFolder.getOrInsertComputed(folder, () =>
     (isFolder(folder) ? listFolder(folder) : [])
       .filter((name) => name.endsWith('.json'))
       .sort()
       .map((name) => parsePlayFile(name.slice(0, -'.json'.length), readText(joinPath(folder, name))))
-      .sort((a, b) => position(a) - position(b))
-  filesByFolder.set(folder, files)
-  return files
+      .sort((a, b) => position(a) - position(b)),
+  )
 }
 
 export function findPlay(id: string): SavedPlay {

@@ -27,9 +27,7 @@ export function eventsWithin(
   const matches = filterOf(query)
   const scanned = new Map<Part, readonly TraceEvent[]>()
   const scan = (part: Part): readonly TraceEvent[] => {
-    const found = scanned.get(part) ?? read(part, lanes).filter(matches)
-    scanned.set(part, found)
-    return found
+    return scanned.getOrInsertComputed(part, () => read(part, lanes).filter(matches))
   }
   if (nearUs === null) {
     const stride = Math.max(1, Math.ceil(sizeOfAll(overlapping) / readMax))

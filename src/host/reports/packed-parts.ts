@@ -74,8 +74,7 @@ export function unpackedReport(report: SavedReport, language: Language): WordedR
   checkUnpackedSize(report, language)
   const styles = new Map<string, StoredStyle | null>()
   const sharedStyle = ({ style }: SavedPart): StoredStyle | null => {
-    if (!styles.has(style)) styles.set(style, styleOf(style))
-    return styles.get(style)!
+    return styles.getOrInsertComputed(style, () => styleOf(style))
   }
   const parts = report.parts.map((part, i) => ({
     ...part,

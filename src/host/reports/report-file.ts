@@ -70,9 +70,9 @@ export function reportFileText(report: SavedReport): string {
 }
 
 function encodedPart(part: SavedPart): Uint8Array {
-  if (!encodedParts.has(part))
-    encodedParts.set(part, encoded(JSON.stringify(validateWith(savedPartGuard, part))))
-  return encodedParts.get(part)!
+  return encodedParts.getOrInsertComputed(part, () =>
+    encoded(JSON.stringify(validateWith(savedPartGuard, part))),
+  )
 }
 
 function encoded(text: string): Uint8Array {

@@ -10,7 +10,7 @@ import type { Experiment } from '../../core/experiment/experiment.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'
 import { systemModelOf } from '../../core/experiment/system-model-of.ts'
 import { countBefore, totalUs } from '../../core/measure/availability/spans.ts'
-import { cached, ClusterHistory } from '../../core/measure/disruption/cluster-history.ts'
+import { ClusterHistory } from '../../core/measure/disruption/cluster-history.ts'
 import { clusterStates } from '../../core/measure/disruption/cluster-states.ts'
 import { admittedNodes } from '../../core/measure/intervention-log.ts'
 import type { Measures } from '../../core/measure/measures.ts'
@@ -156,7 +156,7 @@ function profileOptions({ experiment, measures }: ProfiledRun, lateUs: number): 
     deadlineUs,
     intervalUs: Math.max(intervalUsMin, Math.ceil(intervalUs)),
     isQuorumKnownAt: (atUs) =>
-      cached(known, countBefore(changesUs, atUs + 1), () =>
+      known.getOrInsertComputed(countBefore(changesUs, atUs + 1), () =>
         isQuorumKnown({ experiment, info }, [{ fromUs: atUs, untilUs: atUs + 1 }]),
       ),
   }

@@ -45,8 +45,7 @@ export function createInProgressQueries(writer: Writer) {
   const eventsAfter = (seq: number): Iterable<TraceEvent> => writer.written().after(seq)
   function checksOf(task: StudentTask & Pick<AdvisedStep, 'advice'>): ChecksSoFar {
     const key = JSON.stringify([task.checks, task.experiment.faults, task.advice])
-    if (!followed.has(key)) followed.set(key, new ChecksSoFar(task))
-    return followed.get(key)!
+    return followed.getOrInsertComputed(key, () => new ChecksSoFar(task))
   }
   async function unlessSaved<T>(query: () => T | Promise<T>): Promise<T | null> {
     try {

@@ -38,7 +38,7 @@ export function isSameBytes(a: Uint8Array, b: Uint8Array): boolean {
 }
 
 export function base64Of(bytes: Uint8Array): string {
-  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('base64')
+  return bytes.toBase64()
 }
 
 /**

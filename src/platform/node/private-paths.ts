@@ -38,7 +38,7 @@ function patternOf(folder: string): RegExp {
       .map((unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`)
     const spellings = new Set([character, encodeURI(character), character.replace("'", "'\\''")])
     if (character > '~') spellings.add(escapes.join(''))
-    return `(?:${[...spellings].map((spelling) => spelling.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&')).join('|')})`
+    return `(?:${[...spellings].map((spelling) => RegExp.escape(spelling)).join('|')})`
   })
   // Windows and macOS ignore the case of a path.
   return new RegExp(String.raw`${characters.join('')}(?![\p{L}\p{N}_-])`, 'giu')

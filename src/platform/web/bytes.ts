@@ -2,8 +2,7 @@
  * Compression, hashing and text encodings in the browser. Uses libraries, because the built-in APIs are asynchronous.
  */
 import { sha256 } from '@noble/hashes/sha2.js'
-import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
-import { toByteArray } from 'base64-js'
+import { utf8ToBytes } from '@noble/hashes/utils.js'
 import { deflateSync, FlateErrorCode, Gunzip, Inflate, type FlateError } from 'fflate'
 import { CorruptArchiveError } from '../file.ts'
 import { textBytesMax } from '../packed-text.ts'
@@ -32,20 +31,24 @@ export function unpackText(bytes: Uint8Array): string {
 
 /** SHA-256, 64 hexadecimal digits. */
 export function hashOf(bytes: Uint8Array): string {
-  return bytesToHex(sha256(bytes))
+  return sha256(bytes).toHex()
 }
 
 /** Incremental SHA-256. */
 export function newHash(): { add(text: string): void; digest(): string } {
   const hash = sha256.create()
-  return { add: (text) => void hash.update(utf8ToBytes(text)), digest: () => bytesToHex(hash.digest()) }
+  return { add: (text) => void hash.update(utf8ToBytes(text)), digest: () => hash.digest().toHex() }
 }
 
 /** Decodes file content in either encoding that the renderer sends. */
 export function bytesOf(content: string, encoding: 'utf8' | 'base64'): Uint8Array {
   if (encoding === 'utf8') return utf8ToBytes(content)
-  // A link has no padding.
-  return toByteArray(content.padEnd(4 * Math.ceil(content.length / 4), '='))
+  // As in Node.js, a link's alphabet is read too, and damaged text yields bytes that their reader then rejects.
+  const digits = content
+    .replaceAll('-', '+')
+    .replaceAll('_', '/')
+    .replace(/[^A-Za-z\d+/]/g, '')
+  return Uint8Array.fromBase64(digits.length % 4 === 1 ? digits.slice(0, -1) : digits)
 }
 
 export function isSameBytes(a: Uint8Array, b: Uint8Array): boolean {
@@ -53,7 +56,9 @@ export function isSameBytes(a: Uint8Array, b: Uint8Array): boolean {
   return a.length === b.length
 }
 
-export { fromByteArray as base64Of } from 'base64-js'
+export function base64Of(bytes: Uint8Array): string {
+  return bytes.toBase64()
+}
 
 /**
  * Decompresses a gzip stream. Each chunk comes with the number of compressed bytes read so far. Throws

@@ -6,8 +6,7 @@ function randomId(): ReturnType<Crypto['randomUUID']> {
   // Version 4 of RFC 9562.
   bytes[6] = (bytes[6]! & 0x0f) | 0x40
   bytes[8] = (bytes[8]! & 0x3f) | 0x80
-  const digits = [...bytes].map((byte) => byte.toString(16).padStart(2, '0')).join('')
-  return digits.replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-') as ReturnType<Crypto['randomUUID']>
+  return bytes.toHex().replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-') as ReturnType<Crypto['randomUUID']>
 }
 
 if (!('randomUUID' in crypto)) Object.assign(crypto, { randomUUID: randomId })

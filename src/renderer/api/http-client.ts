@@ -95,8 +95,7 @@ function streamSocket(token: string): { listen(name: StreamName, listener: Liste
 
   return {
     listen(name, listener) {
-      const streamListeners = listeners.get(name) ?? new Set<Listener>()
-      listeners.set(name, streamListeners.add(listener))
+      const streamListeners = listeners.getOrInsert(name, new Set()).add(listener)
       if (socket === null) open()
       return () => {
         streamListeners.delete(listener)

@@ -75,3 +75,11 @@ describe.each(['node', 'page'] as const)('Streaming gunzip on %s', (platform) =>
     await expect(read(damaged)).rejects.toMatchObject({ isTruncated: false })
   })
 })
+
+test.each([
+  ['the alphabet of a link, without padding', '-_-_YQ', [0xfb, 0xff, 0xbf, 0x61]],
+  ['line breaks and stray characters', 'YW\r\nJj*', [0x61, 0x62, 0x63]],
+  ['a lone last digit', 'YWJjZ', [0x61, 0x62, 0x63]],
+])('Both platforms read base64 with %s', (_, content, expected) => {
+  for (const { bytesOf } of [node, page]) expect([...bytesOf(content, 'base64')]).toEqual(expected)
+})

@@ -262,8 +262,7 @@ class Search {
           ...parts.filter((part) => !isPrefix(part.log, own)),
         ]) {
           const lead = Number(log.length === full.length && isSame(own, base)) << i
-          const end = next.get(key) ?? { log, paths: [] }
-          next.set(key, end)
+          const end = next.getOrInsertComputed(key, () => ({ log, paths: [] }))
           for (const { leads, votes, receives } of paths) {
             const received = log === own ? null : log.length
             this.#steps += 1 + end.paths.length / 8

@@ -47,8 +47,7 @@ export function messageTrigger(context: TriggerContext): Trigger {
   return (event) => {
     if (event.kind !== 'sent' || isClient(event.from) || event.from === event.to) return
     if (isClient(event.to) && !isAcknowledgement(event)) return
-    const rule = rules.get(event.message.type) ?? drawRule()
-    rules.set(event.message.type, rule)
+    const rule = rules.getOrInsertComputed(event.message.type, drawRule)
     rule.tokens = Math.min(tokensMax, rule.tokens + (event.timeUs - rule.refilledUs) / usPerToken)
     rule.refilledUs = event.timeUs
     if (rule.action === null || rule.tokens < actions[rule.action].tokens || !random.chance(0.5)) return

@@ -89,9 +89,7 @@ class Placement {
       if (this.#isPlaced[node] === 1) continue
       const key = this.#keyToWaitFor(node)
       if (key === -1) return node
-      const waiting = this.#waiting.get(key)
-      if (waiting === undefined) this.#waiting.set(key, [node])
-      else waiting.push(node)
+      this.#waiting.getOrInsert(key, []).push(node)
       this.#blocked.push(node)
     }
     this.#nextReady--

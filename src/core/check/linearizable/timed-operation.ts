@@ -36,9 +36,7 @@ export function operationsByKey(history: readonly HistoryOperation[]): Map<strin
     if (op.outcome === 'fail') continue
     const timed = timedOperation(op)
     if (timed === null) continue
-    const operations = keys.get(timed.key)
-    if (operations === undefined) keys.set(timed.key, [timed.operation])
-    else operations.push(timed.operation)
+    keys.getOrInsert(timed.key, []).push(timed.operation)
   }
   return keys
 }

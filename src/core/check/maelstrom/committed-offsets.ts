@@ -61,7 +61,7 @@ export function checkCommittedOffsets(history: readonly HistoryOperation[], budg
 /** A poll includes the commit of what it returned. If it did not succeed, it may have committed any offset of its keys. */
 function logsOf(history: readonly HistoryOperation[]): Map<string, KeyLog> {
   const logs = new Map<string, KeyLog>()
-  const logOf = (key: string): KeyLog => logs.get(key) ?? logs.set(key, { sent: [], commits: [] }).get(key)!
+  const logOf = (key: string): KeyLog => logs.getOrInsertComputed(key, () => ({ sent: [], commits: [] }))
   for (const op of history) {
     const { operation, outcome, value } = op
     if (operation.f === 'send' && outcome === 'ok')

@@ -149,11 +149,11 @@ export class DeliveryTracker {
     const inFlight = this.#inFlight.get(id)
     if (inFlight === undefined) return
     this.#inFlight.delete(id)
-    const held = this.#receivedBy.get(to) ?? this.#receivedBy.set(to, new Set()).get(to)!
+    const held = this.#receivedBy.getOrInsertComputed(to, () => new Set())
     const crashUs = this.#crashesUs.get(to) ?? -1
     for (const { carrier, elements, sentUs } of inFlight.payloads) {
       if (carrier.deliveries === null) continue
-      const deliveries = carrier.deliveries.get(to) ?? carrier.deliveries.set(to, []).get(to)!
+      const deliveries = carrier.deliveries.getOrInsert(to, [])
       const drop = event.kind === 'dropped' ? { from, sentUs, reason: event.reason } : null
       const arrival = { from, type: carrier.type, atUs: timeUs }
       for (const element of elements) {

@@ -52,9 +52,7 @@ export function groupByKey(history: readonly HistoryOperation[]): Map<string, Hi
   for (const item of history) {
     if (!('key' in item.operation)) continue
     const { key } = item.operation
-    const group = keys.get(key)
-    if (group === undefined) keys.set(key, [item])
-    else group.push(item)
+    keys.getOrInsert(key, []).push(item)
   }
   return keys
 }

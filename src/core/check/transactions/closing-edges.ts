@@ -84,9 +84,7 @@ function buildQueries(graph: DependencyGraph, componentOf: Int32Array, rwMask: n
   for (let v = 0; v < transactions; v++)
     for (let e = first[v]!; e < first[v + 1]!; e++) {
       if ((kind[e]! & rw) === 0 || !isAllowed(kind[e]!, rwMask)) continue
-      const list = readers.get(to[e]!)
-      if (list === undefined) readers.set(to[e]!, [{ from: v, kind: kind[e]! }])
-      else list.push({ from: v, kind: kind[e]! })
+      readers.getOrInsert(to[e]!, []).push({ from: v, kind: kind[e]! })
     }
   const queries: ReachabilityQuery[] = []
   for (const [head, list] of readers) {

@@ -126,9 +126,7 @@ export class RegisterReasons {
     this.#transactions = txns
     this.#describer = describer
     for (const item of older) {
-      const list = this.#older.get(item.newer)
-      if (list === undefined) this.#older.set(item.newer, [item])
-      else list.push(item)
+      this.#older.getOrInsert(item.newer, []).push(item)
     }
   }
 

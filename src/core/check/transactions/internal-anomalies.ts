@@ -49,7 +49,7 @@ function findInconsistentReads(search: AnomalySearch, t: number): void {
   let reported: Inconsistency[] = []
   for (let s = txns.first[t]!; s < txns.first[t + 1]!; s++) {
     const k = txns.key[s]!
-    const own = byKey.get(k) ?? byKey.set(k, { read: -1, writes: [], added: [] }).get(k)!
+    const own = byKey.getOrInsertComputed(k, () => ({ read: -1, writes: [], added: [] }))
     if (txns.isWrite[s] === 1 && !txns.isList) {
       own.read = -1
       own.writes = [s]

@@ -182,8 +182,10 @@ function accessesOf(
     const ownAccesses = new Map<number, { read: number; write: number }>()
     for (let s = first[t]!; s < first[t + 1]!; s++) {
       const k = key[s]!
-      const access = ownAccesses.get(k) ?? { read: unknownVersion, write: unknownVersion }
-      ownAccesses.set(k, access)
+      const access = ownAccesses.getOrInsertComputed(k, () => ({
+        read: unknownVersion,
+        write: unknownVersion,
+      }))
       if (isWrite[s] === 1) access.write = version[s]!
       else if (access.read === unknownVersion && access.write === unknownVersion) access.read = version[s]!
     }

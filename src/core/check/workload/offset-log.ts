@@ -59,8 +59,11 @@ export const offsetLog = workloadCheck('log', false, ({ operations, budget }) =>
   }
   const readers = new Map<string, ProcessPositions>()
   for (const { operation, steps: operationSteps } of steps) {
-    const reader = readers.get(operation.process) ?? { polled: new Map(), sent: new Map(), subscribes: false }
-    readers.set(operation.process, reader)
+    const reader = readers.getOrInsertComputed(operation.process, () => ({
+      polled: new Map(),
+      sent: new Map(),
+      subscribes: false,
+    }))
     if (isReassignment(operation)) {
       reader.polled = new Map()
       reader.subscribes ||= operation.f === 'subscribe'

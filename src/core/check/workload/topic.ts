@@ -83,11 +83,7 @@ export class Topics {
   }
 
   #topic(name: string): Topic {
-    const existing = this.all.get(name)
-    if (existing !== undefined) return existing
-    const topic = new Topic(name)
-    this.all.set(name, topic)
-    return topic
+    return this.all.getOrInsertComputed(name, () => new Topic(name))
   }
 }
 

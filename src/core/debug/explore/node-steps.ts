@@ -289,9 +289,7 @@ export class NodeSteps {
   }
 
   #claimId(claim: string): number {
-    let id = this.#claims.get(claim)
-    if (id === undefined) this.#claims.set(claim, (id = this.#claims.size))
-    return id
+    return this.#claims.getOrInsert(claim, this.#claims.size)
   }
 }
 

@@ -47,8 +47,7 @@ export function crashesOf(experiment: Experiment, events: Iterable<TraceEvent>):
       for (const node of targets.get(event.fault) ?? []) amendLatest(node, { isRestartedByHand: true })
     if (!('node' in event)) continue
     const { node, seq, timeUs: atUs } = event
-    if (!disks.has(node)) disks.set(node, new ShadowDisk({}))
-    const disk = disks.get(node)!
+    const disk = disks.getOrInsertComputed(node, () => new ShadowDisk({}))
     disk.observe(event)
     if (event.kind === 'started') amendLatest(node, { startSeq: seq })
     if (event.kind === 'noted' && isRoleNote(event.note)) leading[event.note.leads ? 'add' : 'delete'](node)

@@ -2,7 +2,7 @@
 import { isReadOnly } from '../../model/operation.ts'
 import { common, isMostlyIn, lengthUs, longestOf, outside, union, type Span } from '../availability/spans.ts'
 import { sampleSize } from '../disruption/cluster-log.ts'
-import { cached, type ClusterHistory } from '../disruption/cluster-history.ts'
+import { type ClusterHistory } from '../disruption/cluster-history.ts'
 import type { Need } from '../../model/results/need.ts'
 import type { ServiceAccount } from './account.ts'
 import type { Outage } from './outages.ts'
@@ -60,7 +60,7 @@ function lackingAlone(kind: RequestKind, sample: readonly Request[], history: Cl
           ),
         ),
       ]
-      const { own, others } = cached(needsByMembership, state.changes.length, () => ({
+      const { own, others } = needsByMembership.getOrInsertComputed(state.changes.length, () => ({
         own: needsOf(true),
         others: needsOf(false),
       }))

@@ -65,9 +65,10 @@ export class ClientAnomalies {
     this.#open.set(`${client}/${op}`, parts)
     for (const part of parts) {
       const { access } = part
-      let state = this.#keys.get(access.key)
-      if (state === undefined)
-        this.#keys.set(access.key, (state = { history: this.#create(), lastReads: new Map() }))
+      const state = this.#keys.getOrInsertComputed(access.key, () => ({
+        history: this.#create(),
+        lastReads: new Map(),
+      }))
       state.lastReads.delete(client)
       if (state.history?.invoke(access, part.call) === false) state.history = null
     }

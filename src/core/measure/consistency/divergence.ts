@@ -74,11 +74,8 @@ export class Divergence implements ReplicaListener {
   }
 
   versionChanged(node: NodeId, key: string, version: ReplicaVersion): void {
-    let state = this.#keys.get(key)
-    if (state === undefined) this.#keys.set(key, (state = { key, held: new Map() }))
-    const held = state.held.get(node)
-    if (held === undefined) state.held.set(node, [null, version])
-    else held.push(version)
+    const state = this.#keys.getOrInsertComputed(key, () => ({ key, held: new Map() }))
+    state.held.getOrInsert(node, [null]).push(version)
     this.#unsettled.add(state)
     const departed = this.#departed.get(state)
     const isRejoining = departed !== undefined && !departed.remaining.includes(node)

@@ -54,7 +54,6 @@ function decreeTest(): ResultTest {
     // A read of null only says that the node has not learned the value yet.
     if (operation.f !== 'propose' && (operation.f !== 'read' || result === null)) return null
     const value = canonicalJson(result)
-    if (!firstValues.has(operation.key)) firstValues.set(operation.key, value)
-    return firstValues.get(operation.key) !== value
+    return firstValues.getOrInsert(operation.key, value) !== value
   }
 }

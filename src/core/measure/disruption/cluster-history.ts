@@ -42,15 +42,14 @@ export class ClusterHistory {
 
   /** The distinct quorum requirements (`Need` lists) of the workload's operations. */
   workloadNeeds(state: ClusterState): readonly (readonly Need[])[] {
-    return cached(this.#sampleNeeds, state.changes.length, () => [
+    return this.#sampleNeeds.getOrInsertComputed(state.changes.length, () => [
       ...new Set(this.#sample.map((operation) => this.needsOf(operation, state))),
     ])
   }
 
   /** Degraded nodes and links count as working. */
   connectivity({ impairments }: ClusterState): Connectivity {
-    return cached(
-      this.#connectivity,
+    return this.#connectivity.getOrInsertComputed(
       impairments,
       () => new Connectivity(impairments.filter(({ isTotal }) => isTotal)),
     )
@@ -58,22 +57,17 @@ export class ClusterHistory {
 
   /** Whether enough nodes are connected, regardless of the leader. */
   quorum(needs: readonly Need[], state: ClusterState): NeedsResult {
-    const cache = cached(this.#quorums, state.impairments, () => new Map<readonly Need[], NeedsResult>())
-    return cached(cache, needs, () => checkNeeds(needs, this.connectivity(state), null))
+    const cache = this.#quorums.getOrInsertComputed(
+      state.impairments,
+      () => new Map<readonly Need[], NeedsResult>(),
+    )
+    return cache.getOrInsertComputed(needs, () => checkNeeds(needs, this.connectivity(state), null))
   }
 
   /** Whether the current leaders can serve. */
   service(needs: readonly Need[], state: ClusterState): NeedsResult {
     if (needs.every(({ leader }) => leader === undefined)) return this.quorum(needs, state)
-    const cache = cached(this.#services, state, () => new Map<readonly Need[], NeedsResult>())
-    return cached(cache, needs, () => checkNeeds(needs, this.connectivity(state), state.roles))
+    const cache = this.#services.getOrInsertComputed(state, () => new Map<readonly Need[], NeedsResult>())
+    return cache.getOrInsertComputed(needs, () => checkNeeds(needs, this.connectivity(state), state.roles))
   }
-}
-
-export function cached<K, V>(map: Map<K, V>, key: K, compute: () => V): V {
-  const cache = map.get(key)
-  if (cache !== undefined) return cache
-  const value = compute()
-  map.set(key, value)
-  return value
 }

@@ -8,7 +8,7 @@ import type { TraceEvent } from '../../trace/event.ts'
 import type { SpansByClient } from '../account/account.ts'
 import type { Request } from '../account/request.ts'
 import { union, type Span } from '../availability/spans.ts'
-import { cached, ClusterHistory } from './cluster-history.ts'
+import { ClusterHistory } from './cluster-history.ts'
 import { changesState, clusterStates, type ClusterState, type StateSources } from './cluster-states.ts'
 import type { Need } from '../../model/results/need.ts'
 import type { SystemModel } from './system-model.ts'
@@ -74,7 +74,7 @@ export class ClusterLog {
     else this.#claimants.delete(node)
     for (const [client, home] of this.#model.homes)
       toggle(
-        cached(this.#unasked, client, () => []),
+        this.#unasked.getOrInsertComputed(client, () => []),
         isIdleAt(home, [...this.#claimants]),
         timeUs,
       )
@@ -103,8 +103,7 @@ export function lackingOf(
   const sample = requests.slice(0, sampleSize).reverse()
   const firstSentUs = new Map<number, Map<readonly Need[], number>>()
   for (const state of history.states) {
-    const kinds = cached(
-      firstSentUs,
+    const kinds = firstSentUs.getOrInsertComputed(
       state.changes.length,
       () => new Map(sample.map(({ operation, fromUs }) => [history.needsOf(operation, state), fromUs])),
     )

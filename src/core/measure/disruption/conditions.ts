@@ -5,7 +5,7 @@ import { isClient, type ClientId, type NodeId } from '../../model/identity.ts'
 import { isIdleAt } from '../../model/external/idle-clients.ts'
 import type { Need } from '../../model/results/need.ts'
 import type { Span } from '../availability/spans.ts'
-import { cached, type ClusterHistory } from './cluster-history.ts'
+import { type ClusterHistory } from './cluster-history.ts'
 import type { ClusterState } from './cluster-states.ts'
 import { faultsOf, findCausingImpairments, type Connectivity, type Impairment } from './impairment.ts'
 import { leaderlessConditions } from './leaderless.ts'
@@ -55,7 +55,7 @@ export class ConditionFinder {
       const signature = `${isPinned ? home : ''} ${affected.join(' ')}`
       this.#peers.set(
         client,
-        cached(firstOf, signature, () => client),
+        firstOf.getOrInsertComputed(signature, () => client),
       )
     }
   }
@@ -63,8 +63,11 @@ export class ConditionFinder {
   /** The period around that state for a client's request with these needs; null if nothing was in its way. */
   periodAt(index: number, needs: readonly Need[], sender: ClientId): Period | null {
     const client = this.#peers.get(sender) ?? sender
-    const byClient = cached(this.#periods, needs, () => new Map<ClientId, Map<number, Period | null>>())
-    const known = cached(byClient, client, () => new Map<number, Period | null>())
+    const byClient = this.#periods.getOrInsertComputed(
+      needs,
+      () => new Map<ClientId, Map<number, Period | null>>(),
+    )
+    const known = byClient.getOrInsertComputed(client, () => new Map<number, Period | null>())
     if (known.has(index)) return known.get(index)!
     const { states } = this.#history
     const found = this.conditionAt(index, needs, client)
@@ -93,7 +96,9 @@ export class ConditionFinder {
     const ownCondition = history.model.isPinned ? this.#pinned(state, needs, client) : null
     const unmet = ownCondition ?? this.#unmetNeed(state, needs)
     if (unmet !== null) return unmet
-    const leaderless = cached(this.#leaderless, needs, () => leaderlessConditions(history, needs)).get(index)
+    const leaderless = this.#leaderless
+      .getOrInsertComputed(needs, () => leaderlessConditions(history, needs))
+      .get(index)
     // A leader that stopped or was cut off explains an election. Otherwise a degradation that no leader could avoid does.
     if (leaderless && leaderless.faults.length > 0) return leaderless
     if (leaderless !== undefined) return this.#degradation(state, needs, client) ?? leaderless
@@ -129,8 +134,11 @@ export class ConditionFinder {
     const history = this.#history
     const result = history.quorum(needs, state)
     if (result.unmet === null) return null
-    const byNeeds = cached(this.#unmet, state.impairments, () => new Map<readonly Need[], Condition>())
-    return cached(byNeeds, needs, () => {
+    const byNeeds = this.#unmet.getOrInsertComputed(
+      state.impairments,
+      () => new Map<readonly Need[], Condition>(),
+    )
+    return byNeeds.getOrInsertComputed(needs, () => {
       const { role, members, count } = result.unmet
       const connectivity = history.connectivity(state)
       // The request never gets as far as its later needs.
@@ -186,16 +194,15 @@ export class ConditionFinder {
     const significant = state.impairments.filter(({ severity }) => severity >= 1)
     if (significant.every(({ isTotal }) => isTotal)) return null
     const roles = this.#history.service(needs, state).unmet === null ? state.roles : null
-    const byNeeds = cached(
-      this.#degraded,
+    const byNeeds = this.#degraded.getOrInsertComputed(
       state.impairments,
       () => new Map<readonly Need[], Map<string, Condition[]>>(),
     )
-    const byEntry = cached(byNeeds, needs, () => new Map<string, Condition[]>())
+    const byEntry = byNeeds.getOrInsertComputed(needs, () => new Map<string, Condition[]>())
     const leaders = [...(roles ?? [])].flatMap(([node, { role, leads }]) =>
       needs.some(({ leader }) => (leader === true ? leads : leader === role)) ? node : [],
     )
-    const [found = null] = cached(byEntry, `${client} ${leaders.join()}`, () => {
+    const [found = null] = byEntry.getOrInsertComputed(`${client} ${leaders.join()}`, () => {
       const causes = findCausingImpairments(significant, (remaining) => {
         const result = checkNeeds(needs, remaining, roles)
         if (result.unmet !== null) return true

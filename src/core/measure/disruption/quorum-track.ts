@@ -1,7 +1,7 @@
 /** The Quorum track: whether the workload's operations had the nodes that they need, whether or not a client asked. */
 import { lengthUs, timeIn, union, type Span } from '../availability/spans.ts'
 import type { Need } from '../../model/results/need.ts'
-import { cached, type ClusterHistory } from './cluster-history.ts'
+import { type ClusterHistory } from './cluster-history.ts'
 import type { ClusterState } from './cluster-states.ts'
 import type { QuorumSpan } from '../../model/results/disruption.ts'
 import { groupSizes, isAskedDirectly, peersOf, reachedCount } from './needs-met.ts'
@@ -27,7 +27,7 @@ export function quorumTrack(history: ClusterHistory): QuorumSpan[] | null {
           : hasServingLeader()
             ? 'available'
             : 'no-leader'
-    const { connected, needed } = cached(margins, item.impairments, () =>
+    const { connected, needed } = margins.getOrInsertComputed(item.impairments, () =>
       marginOf(history, item, workloadNeeds),
     )
     const last = spans.at(-1)

@@ -61,8 +61,7 @@ export class NeedsTable {
     if (cachedNeeds !== undefined) return cachedNeeds
     const found = this.#needs?.(operation, changes) ?? []
     const text = JSON.stringify(found)
-    const needs = this.#distinct.get(text) ?? found
-    this.#distinct.set(text, needs)
+    const needs = this.#distinct.getOrInsert(text, found)
     this.#byOperation.set(name, needs)
     return needs
   }

@@ -65,15 +65,14 @@ export function mergeSiblings(a: Siblings, b: Siblings): Siblings {
 function includedInAny(vectors: readonly VersionVector[]): (dot: Dot) => boolean {
   const highest = new Map<string, number>()
   return ([actor, count]) => {
-    if (!highest.has(actor))
-      highest.set(
-        actor,
+    return (
+      highest.getOrInsertComputed(actor, () =>
         vectors.reduce(
           (most, vector) => (countOf(vector, actor) > most ? countOf(vector, actor) : most),
           -Infinity,
         ),
-      )
-    return highest.get(actor)! >= count
+      ) >= count
+    )
   }
 }
 
@@ -130,15 +129,11 @@ const texts = new WeakMap<Siblings | Version, string>()
 
 /** A canonical text, equal for equal sets of versions. */
 export function siblingsText(siblings: Siblings): string {
-  let text = texts.get(siblings)
-  if (text === undefined) texts.set(siblings, (text = `[${siblings.map(versionText).join(',')}]`))
-  return text
+  return texts.getOrInsertComputed(siblings, () => `[${siblings.map(versionText).join(',')}]`)
 }
 
 function versionText(version: Version): string {
-  let text = texts.get(version)
-  if (text === undefined) texts.set(version, (text = canonicalJson(version as unknown as Json)))
-  return text
+  return texts.getOrInsertComputed(version, () => canonicalJson(version as unknown as Json))
 }
 
 function includes(vector: VersionVector, [actor, count]: Dot): boolean {

@@ -20,9 +20,7 @@ export type HashRing = readonly RingPoint[]
 /** The position of a key or virtual node on the ring, uniformly distributed. */
 export function ringPositionOf(text: string): number {
   if (cachedPositions.size > cachedPositionsMax) cachedPositions.clear()
-  let position = cachedPositions.get(text)
-  if (position === undefined) cachedPositions.set(text, (position = hashedPosition(text)))
-  return position
+  return cachedPositions.getOrInsertComputed(text, () => hashedPosition(text))
 }
 
 const cachedPositions = new Map<string, number>()

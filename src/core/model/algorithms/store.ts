@@ -47,7 +47,7 @@ export function execute(store: Store, operation: Operation): Reply {
     case 'read-log':
       return done(values.get(operation.key) ?? [])
     case 'propose':
-      if (!values.has(operation.key)) values.set(operation.key, operation.value)
+      values.getOrInsert(operation.key, operation.value)
       return done(values.get(operation.key)!)
     case 'put':
     case 'read-siblings':

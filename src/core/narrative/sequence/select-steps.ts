@@ -240,8 +240,7 @@ function idleMessages(steps: readonly TraceStep[], selected: ReadonlySet<TraceSt
     const { sent } = step
     if (sent === null) continue
     const key = `${sent.from} ${sent.message.type}`
-    const groups = series.get(key) ?? []
-    series.set(key, groups)
+    const groups = series.getOrInsert(key, [])
     // A reply alternates between a few contents, one for each peer.
     const same = groups
       .slice(-recentContentsMax)

@@ -15,9 +15,9 @@ const cache = new WeakMap<SystemManifest, ProtocolInfo>()
 /** Until an adapter has described the system, it has every workload and the settings that the experiment names. */
 export function systemInfo({ system, config = {} }: ProtocolChoice): ProtocolInfo {
   if (system === undefined) return createInfo(undescribed(config), 'system.title', true)
-  const info = cache.get(system) ?? createInfo(system, literal(system.name), system.actions.length > 0)
-  cache.set(system, info)
-  return info
+  return cache.getOrInsertComputed(system, () =>
+    createInfo(system, literal(system.name), system.actions.length > 0),
+  )
 }
 
 function undescribed(settings: Config): SystemManifest {

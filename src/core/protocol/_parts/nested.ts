@@ -226,9 +226,11 @@ function groupTraceOf(context: ClusterContext, groupsOf: () => readonly Group[])
   const trace: GroupTrace = {
     groups,
     contextOf(group, configOf) {
-      const cached = contexts.get(group) ?? { ...context, nodes: group.members, config: configOf() }
-      contexts.set(group, cached)
-      return cached
+      return contexts.getOrInsertComputed(group, () => ({
+        ...context,
+        nodes: group.members,
+        config: configOf(),
+      }))
     },
     observe(event) {
       if (event === last) return translated

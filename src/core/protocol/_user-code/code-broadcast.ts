@@ -42,8 +42,7 @@ export function broadcastFold(
   manifest: Manifest,
   context: ClusterContext,
 ): InvariantFold {
-  const recorder = recorders.get(context) ?? new BroadcastRecorder(context.nodes)
-  recorders.set(context, recorder)
+  const recorder = recorders.getOrInsertComputed(context, () => new BroadcastRecorder(context.nodes))
   const { recoveryMs, neverFail = [] } = manifest
   const mayStayDown: MayStayDown = (down) =>
     down.length <= toleratedFailures(manifest, context.nodes.length) &&

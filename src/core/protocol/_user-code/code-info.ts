@@ -18,9 +18,7 @@ import { explainCodeNote, roleKey } from './code-explain.ts'
 const cache = new WeakMap<ProtocolCode, ProtocolInfo>()
 
 export function codeProtocolInfo(code: ProtocolCode): ProtocolInfo {
-  const info = cache.get(code) ?? createInfo(code)
-  cache.set(code, info)
-  return info
+  return cache.getOrInsertComputed(code, () => createInfo(code))
 }
 
 function createInfo(code: ProtocolCode): ProtocolInfo {

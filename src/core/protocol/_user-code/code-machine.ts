@@ -171,8 +171,7 @@ class CodeNode extends OpaqueState {
     this.#lastUse = ++useCount
     if (this.#engine !== null) return this.#engine
     const engine = (this.#engine = engineOf(this.#code))
-    let nodes = loadedNodes.get(engine)
-    if (nodes === undefined) loadedNodes.set(engine, (nodes = new Set()))
+    const nodes = loadedNodes.getOrInsertComputed(engine, () => new Set())
     nodes.add(this)
     if (nodes.size > loadedNodesMax) [...nodes].reduce((a, b) => (a.#lastUse < b.#lastUse ? a : b)).#evict()
     return engine

@@ -149,14 +149,12 @@ class RaftRules {
   }
 
   #term(number: number): Term {
-    const term = this.#terms.get(number) ?? {
+    return this.#terms.getOrInsertComputed(number, () => ({
       candidates: new Map(),
       votes: new Map(),
       winner: null,
       held: new Map(),
-    }
-    this.#terms.set(number, term)
-    return term
+    }))
   }
 
   #record({ node, view }: Report): void {

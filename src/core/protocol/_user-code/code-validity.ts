@@ -24,8 +24,7 @@ export function validityFold(workload: WorkloadId, recoveryMs: number): Invarian
   const pending = new Map<string, EventOf<'invoked'>>()
   let count = 0
   function updatesOf(key: string): Updates {
-    if (!keys.has(key)) keys.set(key, { written: new Set([mapKeyOf(null)]), low: 0, high: 0 })
-    return keys.get(key)!
+    return keys.getOrInsertComputed(key, () => ({ written: new Set([mapKeyOf(null)]), low: 0, high: 0 }))
   }
   return {
     observe(event) {

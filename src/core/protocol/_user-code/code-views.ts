@@ -74,8 +74,7 @@ const latestStates = new WeakMap<ClusterContext, LatestState>()
 export function viewFold(code: ProtocolCode, name: string, context: ClusterContext): InvariantFold {
   const engine = findEngine(code)
   const readsDisks = outlineOf(engine).readingDisks.includes(name)
-  const latest = latestStates.get(context) ?? new LatestState(context.nodes)
-  latestStates.set(context, latest)
+  const latest = latestStates.getOrInsertComputed(context, () => new LatestState(context.nodes))
   let count = 0
   return {
     observe(event) {
@@ -142,8 +141,7 @@ const noOutline: Outline = { eventually: [], readingDisks: [] }
 function outlineOf(engine: Engine | null): Outline {
   if (engine === null) return noOutline
   try {
-    if (!outlines.has(engine)) outlines.set(engine, engine.call('outline'))
-    return outlines.get(engine)!
+    return outlines.getOrInsertComputed(engine, () => engine.call('outline'))
   } catch (error) {
     if (error instanceof CodeError) return noOutline
     throw error

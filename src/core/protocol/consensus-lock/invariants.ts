@@ -76,8 +76,7 @@ function fencing(): EventCheck {
       const note = event.note as LockNote
       if (note.kind !== 'granted') return null
       const text = `${note.lock} ${note.session} ${note.request}`
-      const first = grantsByToken.get(note.token) ?? { text, seq: event.seq }
-      grantsByToken.set(note.token, first)
+      const first = grantsByToken.getOrInsertComputed(note.token, () => ({ text, seq: event.seq }))
       if (first.text === text) return null
       const values = { node: event.node, token: note.token, lock: note.lock, session: note.session }
       return violation('L3.token', values, [first.seq, event.seq])

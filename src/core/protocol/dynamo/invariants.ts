@@ -75,9 +75,7 @@ function quorumIntersection({ config }: ClusterContext): EventCheck {
   const acknowledged = trackAcknowledgements()
   const acknowledgedAtStart = new Map<string, VersionVector>()
   const writesOf = (key: string): Acknowledged => {
-    let existing = keys.get(key)
-    if (existing === undefined) keys.set(key, (existing = { seen: emptyVector, sets: new Map() }))
-    return existing
+    return keys.getOrInsertComputed(key, () => ({ seen: emptyVector, sets: new Map() }))
   }
   return (event) => {
     const write = acknowledged(event)
@@ -197,9 +195,9 @@ function merkleTreeSoundness({ nodes, config }: ClusterContext): EventCheck {
   const ring = ringOf(nodes, Number(config['virtualNodes']))
   const preferenceLists = new Map<string, readonly NodeId[]>()
   const preferenceListOf = (key: string): readonly NodeId[] => {
-    const list = preferenceLists.get(key) ?? distinctOwners(ring, ringPositionOf(key), Number(config['N']))
-    preferenceLists.set(key, list)
-    return list
+    return preferenceLists.getOrInsertComputed(key, () =>
+      distinctOwners(ring, ringPositionOf(key), Number(config['N'])),
+    )
   }
   /** By node and peer, until the node's disk changes. */
   const contents = new Map(nodes.map((node) => [node, new Map<NodeId, string>()]))

@@ -10,10 +10,9 @@ const missedForwardsMax = 2
 
 /** DYN-2: the preference list of a key: the first N distinct nodes clockwise from its position on the ring. */
 function preferenceList(node: DynamoNode, key: string): readonly NodeId[] {
-  let list = node.lists.get(key)
-  if (list === undefined)
-    node.lists.set(key, (list = node.rules.preference(node.ring, ringPositionOf(key), node.settings.copies)))
-  return list
+  return node.lists.getOrInsertComputed(key, () =>
+    node.rules.preference(node.ring, ringPositionOf(key), node.settings.copies),
+  )
 }
 
 export function isReplicaOf(node: DynamoNode, key: string, candidate: NodeId = node.self): boolean {

@@ -105,7 +105,8 @@ function preferenceLists({ nodes, config }: ReplicaSetup): (key: string) => read
   const ring = ringOf(nodes, Number(config['virtualNodes']))
   const lists = new Map<string, readonly NodeId[]>()
   return (key) => {
-    if (!lists.has(key)) lists.set(key, distinctOwners(ring, ringPositionOf(key), Number(config['N'])))
-    return lists.get(key)!
+    return lists.getOrInsertComputed(key, () =>
+      distinctOwners(ring, ringPositionOf(key), Number(config['N'])),
+    )
   }
 }

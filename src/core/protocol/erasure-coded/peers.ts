@@ -17,7 +17,7 @@ export function peersByResponsiveness(node: ErasureNode): NodeId[] {
 }
 
 export function sendRequest(node: ErasureNode, to: NodeId, message: ErasureMessage): void {
-  if (!node.awaitedSinceUs.has(to)) node.awaitedSinceUs.set(to, node.nowUs)
+  node.awaitedSinceUs.getOrInsert(to, node.nowUs)
   send(node, to, message)
 }
 

@@ -42,9 +42,7 @@ function violation(id: string, event: NoteEvent, values: { [name: string]: strin
 function leaseExclusivity(): NoteCheckWithRestarts {
   const stores = new Map<NodeId, Map<string, { owner: string; untilUs: number }>>()
   const leasesOf = (node: NodeId): Map<string, { owner: string; untilUs: number }> => {
-    const leases = stores.get(node) ?? new Map<string, { owner: string; untilUs: number }>()
-    stores.set(node, leases)
-    return leases
+    return stores.getOrInsertComputed(node, () => new Map<string, { owner: string; untilUs: number }>())
   }
   const observe: NoteCheck = (event, note) => {
     const leases = leasesOf(event.node)

@@ -99,9 +99,7 @@ function freeLock(store: Store, lock: string, by: Owner): void {
 }
 
 function waitersOf(store: Store, lock: string): { worker: NodeId; owner: Owner; ttlUs: number | null }[] {
-  let waiters = store.waiters.get(lock)
-  if (waiters === undefined) store.waiters.set(lock, (waiters = []))
-  return waiters
+  return store.waiters.getOrInsert(lock, [])
 }
 
 /** Grants a free lock to the longest waiter. */

@@ -232,9 +232,7 @@ function commandsForOpenSlots(
     .filter(([slot]) => slot >= firstSlot)
     .map(([slot, vote]) => ({ slot, ...vote }))
   for (const vote of [...localVotes, ...candidacy.promises.flatMap(({ promise }) => promise.votes)]) {
-    const votes = reported.get(vote.slot)
-    if (votes === undefined) reported.set(vote.slot, [vote])
-    else votes.push(vote)
+    reported.getOrInsert(vote.slot, []).push(vote)
   }
   let lastSlot = firstSlot - 1
   for (const slot of reported.keys()) lastSlot = Math.max(lastSlot, slot)

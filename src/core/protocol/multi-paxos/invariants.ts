@@ -90,8 +90,7 @@ const promiseAccuracy = invariant('P5', 'MPAXOS-2', { messages: ['Promise', 'Acc
   return (event) => {
     const accepted = messageOf(event, 'Accepted')
     if (accepted !== null && event.kind === 'sent') {
-      let votes = reportedVotes.get(event.from)
-      if (votes === undefined) reportedVotes.set(event.from, (votes = new Map<number, SentBallot>()))
+      const votes = reportedVotes.getOrInsertComputed(event.from, () => new Map<number, SentBallot>())
       for (let slot = accepted.fromSlot; slot <= accepted.toSlot; slot++) {
         const last = votes.get(slot)
         if (last !== undefined && compareBallots(last.ballot, accepted.ballot) >= 0) continue
@@ -187,8 +186,7 @@ const ballotUnique = invariant('P8', 'MPAXOS-1', ballotUses, () => {
     if (message === null || event.kind !== 'sent') return null
     const { ballot } = message
     const user = { node: event.from, incarnation: incarnations.get(event.from) ?? 0, seq: event.seq }
-    const first = users.get(ballotText(ballot)) ?? user
-    users.set(ballotText(ballot), first)
+    const first = users.getOrInsert(ballotText(ballot), user)
     if (ballot.node === user.node && first.node === user.node && first.incarnation === user.incarnation)
       return null
     return violation('P8', { ballot: ballotText(ballot), node: user.node }, [first.seq, event.seq])

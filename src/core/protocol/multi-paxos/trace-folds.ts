@@ -130,9 +130,7 @@ export function trackProposals(): (event: TraceEvent) => readonly Proposal[] {
   const { executed, observe: watchExecution } = trackExecution()
   const phaseOf = (ballot: Ballot): PhaseOne => {
     const key = ballotText(ballot)
-    const phase = phases.get(key) ?? newPhase()
-    phases.set(key, phase)
-    return phase
+    return phases.getOrInsertComputed(key, newPhase)
   }
   const watchDisk = trackOwnPromises(executed, (node, ballot, votes, seq) => {
     const phase = phaseOf(ballot)
@@ -166,8 +164,7 @@ function trackOwnPromises(
   const votesByNode = new Map<NodeId, Map<number, Vote>>()
   const last = new Map<NodeId, number>()
   const observe = onDurableWrites((node, write, seq) => {
-    let rows = votesByNode.get(node)
-    if (rows === undefined) votesByNode.set(node, (rows = new Map<number, Vote>()))
+    const rows = votesByNode.getOrInsertComputed(node, () => new Map<number, Vote>())
     const row = voteIn(write)
     if (row !== null) {
       rows.set(row.slot, row.vote)

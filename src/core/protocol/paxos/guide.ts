@@ -40,8 +40,12 @@ function createObserver(): Observer<PaxosNode> {
         if (vote === null) continue
         const [ballot, value] = [ballotText(vote.ballot), canonicalJson(vote.value)]
         const id = `${key} ${ballot} ${value}`
-        const proposal = proposals.get(id) ?? { key, ballot, value, acceptors: new Set() }
-        proposals.set(id, proposal)
+        const proposal = proposals.getOrInsertComputed(id, () => ({
+          key,
+          ballot,
+          value,
+          acceptors: new Set(),
+        }))
         const isChosen = proposal.acceptors.add(self).size >= majorityOf(roles.acceptors)
         if (isChosen && !chosen.has(`${key} ${value}`)) chosen.set(`${key} ${value}`, proposal)
       }

@@ -27,13 +27,6 @@ function acceptorRowIn(write: DurableWrite): (AcceptorRow & { readonly key: stri
   return { key: String(write.key), ...(write.value as AcceptorRow) }
 }
 
-/** Returns a map's entry, creating it if it is missing. */
-function getOrCreate<V>(map: Map<string, V>, key: string, create: () => V): V {
-  let entry = map.get(key)
-  if (entry === undefined) map.set(key, (entry = create()))
-  return entry
-}
-
 type Choice = { readonly value: Json; readonly seq: number }
 
 /** The chosen values, by the definition: a majority of acceptors has durable votes for the value in one ballot. */
@@ -47,8 +40,7 @@ function trackChosenValues(
     const row = acceptorRowIn(write)
     if (row === null || row.vote === null) return
     const { ballot, value } = row.vote
-    const voters = getOrCreate(
-      votes,
+    const voters = votes.getOrInsertComputed(
       `${row.key} ${ballotText(ballot)} ${canonicalJson(value)}`,
       () => new Set<NodeId>(),
     )
@@ -56,7 +48,7 @@ function trackChosenValues(
     voters.add(node)
     if (voters.size !== majority(context)) return
     const choice = { value, seq }
-    const first = getOrCreate(chosen, row.key, () => choice)
+    const first = chosen.getOrInsert(row.key, choice)
     visit(row.key, choice, first)
   })
   return { chosen, observe }
@@ -98,7 +90,10 @@ const oneValuePerBallot = invariant('P3', 'PAXOS-2', () => {
     const message = messageOf(event, 'Accept') ?? messageOf(event, 'Accepted')
     if (message === null) return null
     const { key, ballot, value } = message
-    const first = getOrCreate(values, `${key} ${ballotText(ballot)}`, () => ({ value, seq: event.seq }))
+    const first = values.getOrInsertComputed(`${key} ${ballotText(ballot)}`, () => ({
+      value,
+      seq: event.seq,
+    }))
     if (sameValue(first.value, value)) return null
     const texts = { first: canonicalJson(first.value), second: canonicalJson(value) }
     return violation('P3', { key, ballot: ballotText(ballot), ...texts }, [first.seq, event.seq])
@@ -116,7 +111,7 @@ interface Commitments {
 const promiseMonotonic = invariant('P4', 'PAXOS-4', () => {
   const commitments = new Map<string, Commitments>()
   const commitmentsOf = (node: string, key: string): Commitments =>
-    getOrCreate(commitments, `${node} ${key}`, () => ({ promised: null, seq: 0, votes: new Set() }))
+    commitments.getOrInsertComputed(`${node} ${key}`, () => ({ promised: null, seq: 0, votes: new Set() }))
   const raise = (entry: Commitments, ballot: Ballot | null, seq: number): void => {
     if (compareBallots(ballot, entry.promised) > 0) Object.assign(entry, { promised: ballot, seq })
   }
@@ -170,7 +165,7 @@ const promiseAccuracy = invariant('P5', 'PAXOS-3', () => {
   type CastVote = { readonly ballot: Ballot; readonly seq: number }
   const votes = new Map<string, CastVote[]>()
   const recordVote = (node: string, key: string, ballot: Ballot, seq: number): void => {
-    const list = getOrCreate(votes, `${node} ${key}`, () => [])
+    const list = votes.getOrInsert(`${node} ${key}`, [])
     if (!list.some((cast) => compareBallots(cast.ballot, ballot) === 0)) list.push({ ballot, seq })
   }
   const watchDisk = onDurableWrites((node, write, seq) => {
@@ -212,7 +207,7 @@ function trackPhaseOne(): {
   const phases = new Map<string, PhaseOne>()
   const inFlight = new Map<number, { readonly from: NodeId; readonly promise: MessageOf<'Promise'> }>()
   const phaseOf = (key: string, ballot: Ballot): PhaseOne =>
-    getOrCreate(phases, `${key} ${ballotText(ballot)}`, () => ({
+    phases.getOrInsertComputed(`${key} ${ballotText(ballot)}`, () => ({
       promised: new Map(),
       seqs: [],
       isOver: false,
@@ -282,7 +277,7 @@ const learnedIsChosen = invariant('P7', 'PAXOS-7', (context) => {
     observe(event)
     if (event.kind !== 'noted' || event.note.kind !== 'learned') return null
     const { key, value } = event.note as PaxosNote & { readonly kind: 'learned' }
-    const first = getOrCreate(learned, key, () => ({ value, seq: event.seq }))
+    const first = learned.getOrInsertComputed(key, () => ({ value, seq: event.seq }))
     const choice = chosen.get(key)
     if (choice !== undefined && sameValue(choice.value, value) && sameValue(first.value, value)) return null
     const other = choice === undefined ? '–' : canonicalJson(choice.value)
@@ -304,7 +299,7 @@ const ballotUnique = invariant('P8', 'PAXOS-2', () => {
     if (message === null || event.kind !== 'sent') return null
     const { key, ballot } = message
     const user = { node: event.from, incarnation: incarnations.get(event.from) ?? 0, seq: event.seq }
-    const first = getOrCreate(users, `${key} ${ballotText(ballot)}`, () => user)
+    const first = users.getOrInsert(`${key} ${ballotText(ballot)}`, user)
     if (ballot.node === user.node && first.node === user.node && first.incarnation === user.incarnation)
       return null
     return violation('P8', { key, ballot: ballotText(ballot), node: user.node }, [first.seq, event.seq])
@@ -338,7 +333,7 @@ const majoritySuffices = invariant('P9', 'PAXOS-5', (context) => {
     const { promised, seqs } = phases.phaseOf(key, ballot)
     if (promised.size < quorum) return null
     const name = `${event.from} ${retryTimer(key)} ${ballotText(ballot)}`
-    const count = getOrCreate(timeoutCounts, name, () => 0)
+    const count = timeoutCounts.getOrInsert(name, 0)
     if (count < timeoutsMax) return null
     const values = { key, node: event.from, ballot: ballotText(ballot), promises: promised.size, quorum }
     return violation('P9', values, [...seqs, event.seq])

@@ -233,8 +233,7 @@ const orderedExecution = invariant('B4', 'PBFT-7', () => {
     if (note.seq !== expected) return violation('B4', { node, seq: note.seq, expected }, event.seq)
     if (note.request === null || !note.fresh) return null
     const { client, seq } = note.request
-    const last = lastAppliedSeqs.get(node) ?? new Map<string, number>()
-    lastAppliedSeqs.set(node, last)
+    const last = lastAppliedSeqs.getOrInsertComputed(node, () => new Map<string, number>())
     if ((last.get(client) ?? 0) >= seq) return violation('B4.twice', { node, client, op: seq }, event.seq)
     last.set(client, seq)
     return null
@@ -380,8 +379,7 @@ const viewChangeThreshold = invariant('B9', 'PBFT-12', ({ faults }) => {
       sent.set(event.id, event.message as ViewChange)
     const viewChange = event.kind === 'delivered' ? sent.get(event.id) : undefined
     if (event.kind === 'delivered' && viewChange !== undefined) {
-      const viewsBySender = viewChangesByNode.get(event.to) ?? new Map<NodeId, number>()
-      viewChangesByNode.set(event.to, viewsBySender)
+      const viewsBySender = viewChangesByNode.getOrInsertComputed(event.to, () => new Map<NodeId, number>())
       viewsBySender.set(viewChange.from, Math.max(viewChange.view, viewsBySender.get(viewChange.from) ?? 0))
     }
     const begun = noteOf(event, byzantine, 'viewChangeBegun')

@@ -263,8 +263,7 @@ const verifiedTexts = new WeakMap<PbftMessage, string>()
 
 export function isSigned(message: PbftMessage, authenticator: Authenticator): boolean {
   if (typeof message.from !== 'string' || typeof message.signature !== 'string') return false
-  let text = verifiedTexts.get(message)
-  if (text === undefined) verifiedTexts.set(message, (text = signedText(message)))
+  const text = verifiedTexts.getOrInsertComputed(message, () => signedText(message))
   return authenticator.verify(message.from, text, message.signature)
 }
 

@@ -242,12 +242,14 @@ export function multicast(state: PbftState, outbox: PbftOutbox, message: PbftMes
 
 export function entryAt(state: PbftState, seq: number, nowUs: number): Entry {
   const { log } = state.durable
-  let entry = log.get(seq)
-  if (entry === undefined) {
-    entry = { accepted: null, prepared: null, prepares: [], commits: [], committed: false, sinceUs: nowUs }
-    log.set(seq, entry)
-  }
-  return entry
+  return log.getOrInsertComputed(seq, () => ({
+    accepted: null,
+    prepared: null,
+    prepares: [],
+    commits: [],
+    committed: false,
+    sinceUs: nowUs,
+  }))
 }
 
 /** The write that persists a sequence number's current log row. */

@@ -248,7 +248,7 @@ function checkStalePrimaryReply(
   if (event.kind === 'delivered' && requestSeqs.has(event.id)) {
     // Only the first arrival counts: a duplicate may get the reply that was computed for the first.
     const request = `${event.to} ${event.from}/${requestSeqs.get(event.id)}`
-    if (!arrivals.has(request)) arrivals.set(request, event.seq)
+    arrivals.getOrInsert(request, event.seq)
   }
   if (event.kind !== 'sent' || event.message.type !== 'Response') return null
   const { seq, reply } = event.message as Response

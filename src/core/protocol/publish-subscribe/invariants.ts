@@ -30,10 +30,12 @@ function replicaAgreement(): EventCheck {
     if (event.kind !== 'noted' || note?.kind !== 'applied') return null
     const { topic, seq } = note
     const value = canonicalJson(note.value)
-    const entry = entries.get(`${topic}/${seq}`) ?? { value, holders: new Map<NodeId, number>() }
-    entries.set(`${topic}/${seq}`, entry)
+    const entry = entries.getOrInsertComputed(`${topic}/${seq}`, () => ({
+      value,
+      holders: new Map<NodeId, number>(),
+    }))
     if (entry.value === value) {
-      if (!entry.holders.has(event.node)) entry.holders.set(event.node, event.seq)
+      entry.holders.getOrInsert(event.node, event.seq)
       return null
     }
     const [first, firstSeq] = [...entry.holders][0]!
@@ -54,9 +56,7 @@ function onApplied(
 ): EventCheck {
   const lastSeqs = new Map<NodeId, Map<string, number>>()
   const topicsOf = (node: NodeId): Map<string, number> => {
-    let topics = lastSeqs.get(node)
-    if (topics === undefined) lastSeqs.set(node, (topics = new Map<string, number>()))
-    return topics
+    return lastSeqs.getOrInsertComputed(node, () => new Map<string, number>())
   }
   return (event) => {
     if (event.kind === 'started') lastSeqs.delete(event.node)

@@ -76,15 +76,15 @@ export interface PubSubNode {
 }
 
 export function replicaOf(node: PubSubNode, topic: string): TopicReplica {
-  let replica = node.copies.get(topic)
-  if (replica === undefined)
-    node.copies.set(topic, (replica = { last: 0, values: [], numbers: [], fetchedUs: null, missed: 0 }))
-  return replica
+  return node.copies.getOrInsertComputed(topic, () => ({
+    last: 0,
+    values: [],
+    numbers: [],
+    fetchedUs: null,
+    missed: 0,
+  }))
 }
 
 export function publicationOf(node: PubSubNode, topic: string): Publication {
-  let publication = node.publications.get(topic)
-  if (publication === undefined)
-    node.publications.set(topic, (publication = { acked: new Map(), waiting: [] }))
-  return publication
+  return node.publications.getOrInsertComputed(topic, () => ({ acked: new Map(), waiting: [] }))
 }

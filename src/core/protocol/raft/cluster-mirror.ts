@@ -11,9 +11,7 @@ const mirrors = new WeakMap<ClusterContext, Mirror>()
 
 /** All invariants of a run share one mirror, so that a log of millions of entries is stored once. */
 export function mirrorOf(context: ClusterContext): Mirror {
-  const mirror = mirrors.get(context) ?? new Mirror(context)
-  mirrors.set(context, mirror)
-  return mirror
+  return mirrors.getOrInsertComputed(context, () => new Mirror(context))
 }
 
 /** One node's state, reconstructed from its notes. */

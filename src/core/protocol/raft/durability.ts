@@ -98,9 +98,7 @@ export class DurableDisks {
   }
 
   diskOf(node: NodeId): DiskImage {
-    let disk = this.#disks.get(node)
-    if (disk === undefined) this.#disks.set(node, (disk = emptyDisk({})))
-    return disk
+    return this.#disks.getOrInsertComputed(node, () => emptyDisk({}))
   }
 
   hasEntry(node: NodeId, index: number, term: number): boolean {

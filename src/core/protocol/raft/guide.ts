@@ -52,8 +52,7 @@ function createObserver(): Observer<RaftNode> {
       for (const [offset, entry] of node.log.entries()) {
         const index = node.base.index + offset + 1
         if (index <= node.applied) {
-          const first = executed.get(index) ?? entry
-          executed.set(index, first)
+          const first = executed.getOrInsert(index, entry)
           if (!isSameEntry(first, entry)) diverged ??= divergence(node, { index, entry }, first)
         }
         if (entry.term !== node.term || index <= (committed?.index ?? 0)) continue

@@ -26,8 +26,7 @@ export const invariants: readonly Invariant[] = [
     const leaders = new Map<number, { node: NodeId; seq: number }>()
     return onNote((note, { node, seq }) => {
       if (note.kind !== 'role' || !note.leads) return null
-      const first = leaders.get(note.epoch) ?? { node, seq }
-      leaders.set(note.epoch, first)
+      const first = leaders.getOrInsertComputed(note.epoch, () => ({ node, seq }))
       if (first.node === node) return null
       return violation('R1', { node, term: note.epoch, other: first.node }, [first.seq, seq])
     })
@@ -77,8 +76,7 @@ export const invariants: readonly Invariant[] = [
       if (type !== 'RequestVote' && !(type === 'VoteResponse' && granted === true)) return null
       const { from: node, seq } = event
       const candidate = type === 'RequestVote' ? node : event.to
-      const first = votes.get(`${node} ${term}`) ?? { candidate, seq }
-      votes.set(`${node} ${term}`, first)
+      const first = votes.getOrInsertComputed(`${node} ${term}`, () => ({ candidate, seq }))
       if (first.candidate === candidate) return null
       return violation('R7', { node, candidate, term, other: first.candidate }, [first.seq, seq])
     }

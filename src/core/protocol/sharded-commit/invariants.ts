@@ -213,8 +213,10 @@ function strictLocking({ config }: ClusterContext): EventCheck {
     if (note.kind !== 'voted' && note.kind !== 'decided') return null
     const { txid, group } = note
     const key = `${event.node} ${group}`
-    const locks = replicas.get(key) ?? new Map<string, { txid: Txid; reading: boolean; seq: number }>()
-    replicas.set(key, locks)
+    const locks = replicas.getOrInsertComputed(
+      key,
+      () => new Map<string, { txid: Txid; reading: boolean; seq: number }>(),
+    )
     if (note.kind === 'voted') {
       if (note.vote === 'no') return null
       for (const account of note.accounts) {

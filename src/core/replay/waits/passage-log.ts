@@ -131,15 +131,12 @@ export class PassageLog {
   }
 
   link(from: Address, to: Address): Link {
-    if (!this.saved.links.has(from)) this.saved.links.set(from, new Map())
-    const links = this.saved.links.get(from)!
-    if (!links.has(to)) links.set(to, unusedLink())
-    return links.get(to)!
+    const links = this.saved.links.getOrInsertComputed(from, () => new Map())
+    return links.getOrInsertComputed(to, unusedLink)
   }
 
   disk(node: NodeId): Disk {
-    if (!this.saved.disks.has(node)) this.saved.disks.set(node, { unsynced: [], lastSyncTookUs: 0 })
-    return this.saved.disks.get(node)!
+    return this.saved.disks.getOrInsertComputed(node, () => ({ unsynced: [], lastSyncTookUs: 0 }))
   }
 }
 

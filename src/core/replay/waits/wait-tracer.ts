@@ -97,8 +97,7 @@ export class WaitTracer {
     const requestWaits = new Map<NodeId, Wait | null>()
     const waitOf = (node: NodeId, subject: WaitSubject): Wait | null => {
       if (subject !== request) return this.#waitOf(node, subject)
-      if (!requestWaits.has(node)) requestWaits.set(node, this.#waitOf(node, subject))
-      return requestWaits.get(node)!
+      return requestWaits.getOrInsertComputed(node, () => this.#waitOf(node, subject))
     }
     return followWait(
       { request, asked, refusal, isBackingOff, isAttemptLost },

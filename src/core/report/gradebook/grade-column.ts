@@ -112,7 +112,7 @@ function fold(text: string): string {
 
 /** "Lab 1" is not a part of "Lab 12". Chinese has no word boundaries. */
 function containsWords(text: string, part: string): boolean {
-  const escaped = part.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&')
+  const escaped = RegExp.escape(part)
   return part !== '' && new RegExp(`(?<![a-z\\d](?=[a-z\\d]))${escaped}(?!(?<=[a-z\\d])[a-z\\d])`).test(text)
 }
 

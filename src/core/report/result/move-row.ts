@@ -67,15 +67,13 @@ function marksOf({ experiment, protocol, attempt }: ChartRun): readonly Mark[] {
       tone: status === 'refused' ? 'unknown' : 'own',
     }))
   if (!experiment || !protocol) return []
-  const moves =
-    known.get(experiment) ??
+  return known.getOrInsertComputed(experiment, () =>
     interventionMoves(experiment).map(({ action, atUs }, index) => ({
       index,
       ...moveName(action, experiment, protocol),
       atUs,
-    }))
-  known.set(experiment, moves)
-  return moves
+    })),
+  )
 }
 
 /** Names keep their order and push each other aside, each with a line to its diamond. The oldest go if room is short. */

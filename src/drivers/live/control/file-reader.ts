@@ -94,8 +94,7 @@ export class FileReader implements DiskReader {
   #all<T>(table: string, sql: string, ...parameters: Key[]): T[] {
     if (!this.tables.includes(table)) return []
     return this.#guarded([], () => {
-      const statement = this.#statements.get(sql) ?? this.#database!.prepare<Key[]>(sql)
-      this.#statements.set(sql, statement)
+      const statement = this.#statements.getOrInsertComputed(sql, () => this.#database!.prepare<Key[]>(sql))
       return statement.all(...parameters) as T[]
     })
   }

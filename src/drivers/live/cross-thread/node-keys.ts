@@ -51,9 +51,7 @@ export function keyAuthenticator(keys: NodeKeys): Authenticator {
   const keyOf = (node: NodeId): KeyObject | null => {
     const pem = keys.all[node]
     if (pem === undefined) return null
-    let key = publicKeys.get(node)
-    if (key === undefined) publicKeys.set(node, (key = createPublicKey(pem)))
-    return key
+    return publicKeys.getOrInsertComputed(node, () => createPublicKey(pem))
   }
   return {
     sign(text) {

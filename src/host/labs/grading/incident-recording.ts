@@ -135,6 +135,5 @@ const cachedMax = 64
 function cached<T>(cache: Map<string, T>, input: object, compute: () => T): T {
   const key = JSON.stringify(input)
   if (cache.size > cachedMax) cache.clear()
-  if (!cache.has(key)) cache.set(key, compute())
-  return cache.get(key)!
+  return cache.getOrInsertComputed(key, compute)
 }

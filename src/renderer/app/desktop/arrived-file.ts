@@ -1,4 +1,3 @@
-import { toByteArray } from 'base64-js'
 import { uploadChunkBytes } from '../../../contract/history.ts'
 import type { ArrivedFile } from '../../../contract/window-channels.ts'
 import { apiClient } from '../../api/api-client.ts'
@@ -15,7 +14,7 @@ export function readableFile({ path, name, size }: Extract<ArrivedFile, { path: 
         for (let done = 0; done < partSize; done += uploadChunkBytes) {
           const length = Math.min(uploadChunkBytes, partSize - done)
           bytes.set(
-            toByteArray(await apiClient().request('window.readFile', path, start + done, length)),
+            Uint8Array.fromBase64(await apiClient().request('window.readFile', path, start + done, length)),
             done,
           )
         }

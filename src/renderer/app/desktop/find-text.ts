@@ -15,7 +15,10 @@ export function findText(root: Element, query: string): Range[] {
     parts.push({ node, start: text.length })
     text += node.textContent
   }
-  const pattern = query.replace(/[.*+?^${}()|[\]\\]/g, '\\$&').replace(/\s+/g, '\\s+')
+  const pattern = query
+    .split(/\s+/)
+    .map((word) => RegExp.escape(word))
+    .join('\\s+')
   return [...text.matchAll(new RegExp(pattern, 'giu'))].map(({ index, 0: { length } }) => {
     const first = parts.findLast(({ start }) => start <= index)!
     const last = parts.findLast(({ start }) => start < index + length)!

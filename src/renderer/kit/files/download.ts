@@ -1,5 +1,4 @@
 /** The ways in which a file leaves a browser. */
-import { toByteArray } from 'base64-js'
 import type { Download, FileContent } from '../../../contract/api.ts'
 
 export function download(file: FileContent | Download): void {
@@ -29,7 +28,7 @@ export function printReport(report: FileContent): void {
 
 function temporaryAddress({ content, encoding, mediaType: type }: FileContent): string {
   const url = URL.createObjectURL(
-    new Blob([encoding === 'utf8' ? content : (toByteArray(content) as Uint8Array<ArrayBuffer>)], { type }),
+    new Blob([encoding === 'utf8' ? content : Uint8Array.fromBase64(content)], { type }),
   )
   // The download holds its own reference once it has begun.
   setTimeout(() => URL.revokeObjectURL(url), 10_000)

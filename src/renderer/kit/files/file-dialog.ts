@@ -1,4 +1,3 @@
-import { fromByteArray } from 'base64-js'
 import type { FileContent } from '../../../contract/api.ts'
 import { checkSize, decodeText, fileBytesMax } from '../../../contract/text-file.ts'
 
@@ -44,6 +43,6 @@ export async function readTextFile(file: ChosenFile, bytesMax: number): Promise<
 /** Reads a file as base64 for the host to decode. Throws if the file is too large for a request. */
 export async function readFileContent(file: ChosenFile): Promise<FileContent> {
   checkSize(file.size, fileBytesMax.inApp)
-  const content = fromByteArray(new Uint8Array(await file.arrayBuffer()))
+  const content = new Uint8Array(await file.arrayBuffer()).toBase64()
   return { name: file.name, mediaType: '', encoding: 'base64', content }
 }

@@ -86,8 +86,7 @@ function asWritten(word: string): string {
 const stems = new Map<string, string>()
 
 function stemOf(word: string): string {
-  if (!stems.has(word)) stems.set(word, termOf(stemmer(word)))
-  return stems.get(word)!
+  return stems.getOrInsertComputed(word, () => termOf(stemmer(word)))
 }
 
 /**

@@ -1,5 +1,4 @@
 /** Turns a report's drawings into bitmaps, as they look on paper. */
-import { toByteArray } from 'base64-js'
 import { pageWidth } from '../../../core/report/style.ts'
 import { svgToPng } from '../drawing/element-image.ts'
 
@@ -65,7 +64,7 @@ async function pictureOf(body: HTMLElement): Promise<DrawingPicture> {
     .map((part) => part.getAttribute('aria-label') ?? part.getAttribute('alt'))
     .join(' ')
   return {
-    png: toByteArray(await svgToPng(svg, density * width, density * height)),
+    png: Uint8Array.fromBase64(await svgToPng(svg, density * width, density * height)),
     width,
     height,
     description,

@@ -44,9 +44,7 @@ export function historyLanes(
     from = Math.min(from, operation.call)
     to = Math.max(to, Number.isFinite(operation.return) ? operation.return : operation.call)
     if (!isShown(operation)) continue
-    const group = groups.get(operation.process)
-    if (group === undefined) groups.set(operation.process, [operation])
-    else group.push(operation)
+    groups.getOrInsert(operation.process, []).push(operation)
   }
   if (from > to) [from, to] = [0, 1]
   // Keeps the time range non-empty, so that a pending operation still gets a visible bar.

@@ -122,8 +122,7 @@ export const useReportEdits = defineStore('report-edits', () => {
   }
 
   function undoStepsOf(report: string): UndoStep[] {
-    if (!undoSteps.has(report)) undoSteps.set(report, shallowReactive([]))
-    return undoSteps.get(report)!
+    return undoSteps.getOrInsertComputed(report, () => shallowReactive([]))
   }
 
   /** Forgets the stored texts, which another tab may have changed since. */

@@ -1,4 +1,3 @@
-import { fromByteArray } from 'base64-js'
 import { uploadChunkBytes } from '../../../contract/history.ts'
 import { apiClient } from '../../api/api-client.ts'
 import type { ChosenFile } from '../../kit/files/file-dialog.ts'
@@ -24,6 +23,6 @@ export async function sendChunks(
   for (let offset = 0; offset < file.size && isCurrent(); offset += uploadChunkBytes) {
     onProgress?.(offset)
     const part = await file.slice(offset, offset + uploadChunkBytes).arrayBuffer()
-    await send(fromByteArray(new Uint8Array(part)))
+    await send(new Uint8Array(part).toBase64())
   }
 }

@@ -113,7 +113,7 @@ export function latestOperations(
     }
     if (found.has(client)) continue
     if (event.kind === 'completed') {
-      if (!completions.has(client)) completions.set(client, event)
+      completions.getOrInsert(client, event)
       continue
     }
     const last = completions.get(client)

@@ -52,7 +52,7 @@ function byKey(history: RecordedHistory, path: string): Map<string, RecordedHist
   const groups = new Map<string, RecordedOperation[]>()
   for (const operation of history.operations) {
     const key = canonicalJson(operation.key)
-    const group = groups.get(key) ?? groups.set(key, []).get(key)!
+    const group = groups.getOrInsert(key, [])
     group.push({ ...operation, key: null, index: group.length })
   }
   const extension = /\.[^./\\]*$/.exec(path)?.[0] ?? ''

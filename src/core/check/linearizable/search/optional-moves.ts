@@ -20,8 +20,7 @@ export function optionalMoves<S>(table: MoveTable<S>, operations: readonly Timed
   for (const index of indexes) {
     const kind = table.kindOf[index]!
     if (table.observes(kind)) continue
-    let group = groups.get(kind)
-    if (group === undefined) groups.set(kind, (group = { kind, indexes: [], calls: [] }))
+    const group = groups.getOrInsertComputed(kind, () => ({ kind, indexes: [], calls: [] }))
     group.indexes.push(index)
     group.calls.push(operations[index]!.call)
   }

@@ -32,8 +32,7 @@ export class StateVector {
     nodes[this.#size + index] = value
     for (let node = (this.#size + index) >> 1; node > 0; node >>= 1) {
       const pair = nodes[2 * node]! * 2 ** 26 + nodes[2 * node + 1]!
-      if (!this.#pairs.has(pair)) this.#pairs.set(pair, this.#pairs.size)
-      nodes[node] = this.#pairs.get(pair)!
+      nodes[node] = this.#pairs.getOrInsert(pair, this.#pairs.size)
     }
   }
 }

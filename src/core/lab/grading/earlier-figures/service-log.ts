@@ -204,9 +204,7 @@ class RequestClass {
   }
 
   logOf(client: ClientId): ClientLog {
-    let log = this.clients.get(client)
-    if (log === undefined) this.clients.set(client, (log = new ClientLog()))
-    return log
+    return this.clients.getOrInsertComputed(client, () => new ClientLog())
   }
 
   answered(client: ClientId, sentUs: number, nowUs: number, isLate: boolean): void {

@@ -39,8 +39,7 @@ export class DiskFile {
 
   get(table: string, key: Key): Json | undefined {
     const id = `${table} ${key}`
-    if (!this.#values.has(id)) this.#values.set(id, this.reader.get(table, key))
-    return this.#values.get(id)
+    return this.#values.getOrInsertComputed(id, () => this.reader.get(table, key))
   }
 
   /** A part of a row. Undefined if the row is absent or damaged, or lacks the expected shape. */
@@ -107,8 +106,7 @@ export class DiskFile {
   }
 
   #updatedIndex<V>(table: string, last: number, nameOf: (value: V) => string | null): NameIndex {
-    const tables = indexes.get(this.reader.identity) ?? new Map<string, NameIndex>()
-    indexes.set(this.reader.identity, tables)
+    const tables = indexes.getOrInsertComputed(this.reader.identity, () => new Map<string, NameIndex>())
     const known = tables.get(table)
     const isUsable =
       known !== undefined &&
@@ -126,8 +124,7 @@ export class DiskFile {
   }
 
   #memo<T>(id: string, compute: () => T): T {
-    if (!this.#memos.has(id)) this.#memos.set(id, compute())
-    return this.#memos.get(id) as T
+    return this.#memos.getOrInsertComputed(id, compute) as T
   }
 }
 

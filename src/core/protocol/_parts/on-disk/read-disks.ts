@@ -77,8 +77,7 @@ export function readDisks({ protocol, nodes, ...rest }: DiskSource, query: DiskQ
   const room = query.width - widthOf(fixed)
   const fittedColumns = new Map<Subject, Column[]>()
   const columnsOf = (subject: Subject): Column[] => {
-    if (!fittedColumns.has(subject)) fittedColumns.set(subject, fitted(declaredOf(subject), files, room))
-    return fittedColumns.get(subject)!
+    return fittedColumns.getOrInsertComputed(subject, () => fitted(declaredOf(subject), files, room))
   }
   const requestAnchor =
     query.about === undefined ? followed[0] : (waitingSubject ?? subjectNamed(query.about, subjects))

@@ -60,7 +60,6 @@ export function useRoutes({ layout, positions, size }: Topology): RouteOf {
   return ({ from, to }) => {
     const { routes } = known.value
     const key = `${from} ${to}`
-    if (!routes.has(key)) routes.set(key, routeBetween(from, to))
-    return routes.get(key)!
+    return routes.getOrInsertComputed(key, () => routeBetween(from, to))
   }
 }

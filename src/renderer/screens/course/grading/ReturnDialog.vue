@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { fromByteArray } from 'base64-js'
 import { computed, onBeforeUnmount, ref } from 'vue'
 import { exportFile } from '../../../../contract/export-formats.ts'
 import { archiveWriter } from '../../../../contract/submission-file.ts'
@@ -72,7 +71,7 @@ async function save(): Promise<void> {
       archive.add(path, html)
       done.value!++
     })
-    if (isClosed || !(await saveFile(exportFile('zip', `${lab}-returned.zip`, fromByteArray(archive.end())))))
+    if (isClosed || !(await saveFile(exportFile('zip', `${lab}-returned.zip`, archive.end().toBase64()))))
       return
     await marks.noteReturn(
       returnOf(

@@ -1,5 +1,4 @@
 /** The submissions that the app keeps for the teacher, with the grader's own results. */
-import { fromByteArray } from 'base64-js'
 import { defineStore } from 'pinia'
 import { computed, reactive, ref, shallowRef } from 'vue'
 import type { FileContent } from '../../../../contract/api.ts'
@@ -208,7 +207,7 @@ export const useClassResults = defineStore('class-results', () => {
     use: (file: FileContent | { readonly upload: string }) => Promise<T>,
   ): Promise<T> {
     if (bytes.length <= fileBytesMax.inApp)
-      return use({ name, mediaType: 'application/json', encoding: 'base64', content: fromByteArray(bytes) })
+      return use({ name, mediaType: 'application/json', encoding: 'base64', content: bytes.toBase64() })
     const result = lastUpload.then(async () => {
       const upload = await sendParts(
         new File([bytes.slice()], name),

@@ -33,8 +33,7 @@ export interface Manual {
 const manuals = new Map<Language, Manual>()
 
 export function readManual(language: Language): Manual {
-  if (!manuals.has(language)) manuals.set(language, { pages: pagesIn(language), images })
-  return manuals.get(language)!
+  return manuals.getOrInsertComputed(language, () => ({ pages: pagesIn(language), images }))
 }
 
 /** A page is in English unless it has a translation: the same path below `docs/<language>/`, or at the root `NAME.<language>.md`. */

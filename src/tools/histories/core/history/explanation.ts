@@ -64,9 +64,11 @@ export function explain<T extends RecordedOperation>(
   const objects = new Map<string, Writes<T>>()
   const reads: [operation: T, key: string, value: Json][] = []
   const addWrite = (operation: T, key: string, value: Json, name: string): void => {
-    let writes = objects.get(key)
-    if (writes === undefined)
-      objects.set(key, (writes = { byValue: new Map(), addedLengths: new Set(), firstAcknowledged: null }))
+    const writes = objects.getOrInsertComputed(key, () => ({
+      byValue: new Map(),
+      addedLengths: new Set(),
+      firstAcknowledged: null,
+    }))
     const text = textOf(value)
     const known = writes.byValue.get(text)
     if (known === undefined) writes.byValue.set(text, { first: operation, count: 1 })

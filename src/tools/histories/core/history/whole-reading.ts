@@ -51,7 +51,7 @@ export function wholeReading(parts: readonly HistoryPart[], log: ParsedLog, give
     Object.keys(values).find((it) => it.toLowerCase() === name.toLowerCase()) ?? name
   const addGuess = (guess: Guess, value?: string): void => {
     const label = JSON.stringify([guess.column, value])
-    if (!guesses.has(label)) guesses.set(label, guess)
+    guesses.getOrInsert(label, guess)
   }
   for (const [part, { columns, kinds, isDeclared, isStandard, format }] of parts.entries()) {
     const isConfirmed = (column: Column, text: string): boolean =>
@@ -184,7 +184,7 @@ function withListedValues(mapping: Mapping, entries: readonly MappingEntry[], gi
   const bySubject = new Map<string, Map<string, string>>()
   for (const { path, meaning } of entries) {
     if (path[0] !== 'values') continue
-    const meanings = bySubject.get(path[1]) ?? bySubject.set(path[1], new Map()).get(path[1])!
+    const meanings = bySubject.getOrInsertComputed(path[1], () => new Map())
     if (meanings.get(path[2]) !== 'ok') meanings.set(path[2], meaning)
   }
   const listed = [...bySubject].flatMap(([subject, meanings]) => {

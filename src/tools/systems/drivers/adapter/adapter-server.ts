@@ -183,12 +183,11 @@ export class AdapterServer {
     work: (client: unknown, node: SystemNode, isCancelled: () => boolean) => T | Promise<T>,
   ): Promise<T> {
     const { node, connections, onConnected } = this.#nodes.get(name)!
-    const connection = connections.get(user) ?? {
+    const connection = connections.getOrInsertComputed(user, () => ({
       opened: Promise.resolve().then((): unknown => this.#system.connect(node)),
       sinceMs: performance.now(),
       call: null,
-    }
-    connections.set(user, connection)
+    }))
     const call: Connection['call'] = { isSent: false }
     connection.call = call
     try {

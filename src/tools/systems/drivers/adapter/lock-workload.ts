@@ -69,8 +69,10 @@ export class LockWorkload {
     if (operation.f !== 'add' && operation.f !== 'read-set')
       throw new Error(`The workload lock has no operation ${operation.f}.`)
     const { client, node, user } = call
-    const resource = this.#resources.get(operation.key) ?? { version: null, tokenMax: -Infinity }
-    this.#resources.set(operation.key, resource)
+    const resource = this.#resources.getOrInsertComputed(operation.key, () => ({
+      version: null,
+      tokenMax: -Infinity,
+    }))
     const owner = `${user}-${++this.#ownerCount}`
     // A read takes a lock of its own. It then needs a node that serves, but not a holder that has released.
     const key = operation.f === 'add' ? operation.key : `read-${this.#ownerCount}`

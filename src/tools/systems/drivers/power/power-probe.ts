@@ -26,9 +26,7 @@ const probes = new WeakMap<ProcessGroups, Promise<PowerProbe>>()
 export function powerProbeOf(processes: ProcessGroups): Promise<PowerProbe> {
   // An ordinary user's PATH lacks the last two on Debian.
   const folders = [...foldersOf(process.env['PATH']), '/usr/sbin', '/sbin']
-  const probe = probes.get(processes) ?? probeFolder(processes.folder, folders, processes)
-  probes.set(processes, probe)
-  return probe
+  return probes.getOrInsertComputed(processes, () => probeFolder(processes.folder, folders, processes))
 }
 
 /** Why a run cannot have a power loss, as a clause; null if it can. */

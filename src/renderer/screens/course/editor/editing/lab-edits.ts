@@ -120,8 +120,7 @@ export const useLabEdits = defineStore('lab-edits', () => {
 
   /** The edits of a lab that has just been read. */
   function of(stored: EditedLab): LabEdits {
-    const edits = byLab.get(stored.id) ?? new LabEdits(stored)
-    byLab.set(stored.id, edits)
+    const edits = byLab.getOrInsertComputed(stored.id, () => new LabEdits(stored))
     edits.onRead(stored)
     return edits
   }

@@ -1,5 +1,4 @@
 /** Prepares a picture that is pasted or chosen for a lab's folder. */
-import { fromByteArray } from 'base64-js'
 import { t } from '../../../../kit/text/text.ts'
 
 const extensions = new Map([
@@ -23,7 +22,7 @@ export async function storablePicture(file: Blob): Promise<{ extension: string; 
     const values = { megabytes: bytesMax / 1e6, extensions: [...extensions.values()].join(', ') }
     throw new Error(t('myLabs.unusablePicture', values))
   }
-  return { extension, content: fromByteArray(new Uint8Array(await picture.arrayBuffer())) }
+  return { extension, content: new Uint8Array(await picture.arrayBuffer()).toBase64() }
 }
 
 async function scaledDown(file: Blob): Promise<Blob | null> {

@@ -35,9 +35,7 @@ export const longFork = workloadCheck('long-fork', false, ({ operations, budget 
     if (read === null) continue
     reads++
     const id = canonicalJson(read.keys)
-    const group = groups.get(id)
-    if (group === undefined) groups.set(id, [read])
-    else group.push(read)
+    groups.getOrInsert(id, []).push(read)
   }
   for (const group of groups.values()) {
     if (!budget.spend(group.length)) return null

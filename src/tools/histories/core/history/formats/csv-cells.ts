@@ -84,7 +84,7 @@ export class CsvCells {
     if (/^(?:null|nil|none|\\N)$/i.test(cell)) return null
     const mark = /^[+-]?\d*([.,])\d+(?:e[+-]?\d+)?$/i.exec(cell)?.[1]
     if (mark === undefined) return cell
-    if (!this.#firstTimeByMark.has(mark)) this.#firstTimeByMark.set(mark, cell)
+    this.#firstTimeByMark.getOrInsert(mark, cell)
     if (this.#firstTimeByMark.size > 1)
       throw parseError(location, 'history.found.twoTimes', 'history.expected.oneDecimalMark', {
         first: quoted(this.#firstTimeByMark.get('.')!),
