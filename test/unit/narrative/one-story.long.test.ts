@@ -362,10 +362,11 @@ describe('the end of a loss', () => {
 test('a request that a fault catches is no loss before any move', () => {
   // A request of 1.95 s fails at 2 s, when its node is wiped.
   const stored = 'test/released/001e295a/data/runs/20261226-185516-a62184.faultline.gz'
-  using folder = temporaryFolder('faultline-caught-')
+  const folder = temporaryFolder()
   const path = join(folder.path, 'run.faultline')
   writeFileSync(path, gunzipSync(readFileSync(stored)))
   const why = /Why\?.*/.exec([...renderRunReport(path, 'md', 'en')].join(''))![0]
+  folder.remove()
   expect(why).toMatch(/n1 and n2 were down(?!.*Clients also)/)
 })
 

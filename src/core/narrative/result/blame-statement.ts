@@ -126,10 +126,8 @@ export function blameStatement<R>(
     const isShown = contributing.length > 0
     // Each set is known to suffice.
     const named = isShown ? contributing : reports.filter(({ fault }) => sets[0]!.includes(fault))
-    const sentence = textFor(isShown ? 'why.several.one' : 'why.several.enough', {
-      faults: faultList(named, run),
-    })
-    return { state, faults: named.map(({ fault }) => fault), effects, sentences: [sentence, ...company] }
+    const sentences = [...faultSentences(`why.several.${isShown ? 'one' : 'enough'}`, named, run), ...company]
+    return { state, faults: named.map(({ fault }) => fault), effects, sentences }
   }
   const remainder = without.find(({ fault }) => fault === faults[0])
   const isSole = remainder === undefined || outcomeOf(remainder)?.isGone === true

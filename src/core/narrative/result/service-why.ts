@@ -115,9 +115,8 @@ function otherMoves({ moves, fromUs }: MoveGroup, leads: boolean): CatalogueText
 /** The losses that began in other periods. Each lasts through the later periods in which it only goes on. */
 function otherPeriods(all: readonly HarmedPeriod[], harm: Span, run: ExplainedRun): CatalogueText[] {
   // A request that the next move catches before its deadline is a loss of that move.
-  const periods = all.filter(
-    (one) => one.isWorst || one.lost.fromUs + 1000 * run.measures.deadlineMs <= one.untilUs,
-  )
+  const deadlineUs = 1000 * run.measures.deadlineMs
+  const periods = all.filter(({ isWorst, lost, untilUs }) => isWorst || lost.fromUs + deadlineUs <= untilUs)
   const begun = periods.filter((period) => period.isWorst || beginsLoss(period, run.measures))
   const others = begun.filter(({ isWorst, lost }) => !isWorst && !isMostlyIn(lost, harm))
   if (others.length > 1) return [textFor('why.otherPeriods', { count: others.length })]
