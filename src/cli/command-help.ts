@@ -5,6 +5,7 @@
 import { Help, type Command, type HelpConfiguration } from 'commander'
 import type { Language } from '../core/text/language.ts'
 import { formatKey } from '../core/text/format.ts'
+import { tools } from './tools.ts'
 
 export interface CommandHelp {
   /** The text below the options. */
@@ -18,8 +19,13 @@ export interface CommandHelp {
   readonly examples: readonly string[]
 }
 
+export type HelpGroups = { readonly [group: string]: { readonly [command: string]: CommandHelp } }
+
+const helpOfTools = (group: string): HelpGroups[string] =>
+  Object.fromEntries(tools.flatMap(({ help }) => Object.entries(help[group] ?? {})))
+
 /** The groups and their commands, in the order of the overview. The first group follows a new user's path. */
-export const helpGroups: { readonly [group: string]: { readonly [command: string]: CommandHelp } } = {
+export const helpGroups: HelpGroups = {
   start: {
     serve: { examples: ['serve --open  # runs until stopped'] },
     presets: { examples: ['presets'] },
@@ -91,9 +97,7 @@ export const helpGroups: { readonly [group: string]: { readonly [command: string
     },
   },
   seeds: {
-    'campaign-worker': {
-      examples: ['campaign-worker --queue redis://localhost:6379  # needs Redis'],
-    },
+    ...helpOfTools('seeds'),
     storms: {
       exits: 'help.storm.exits',
       examples: ['storms raft pbft --seeds 10'],
@@ -114,33 +118,8 @@ export const helpGroups: { readonly [group: string]: { readonly [command: string
       examples: ['theory', 'theory availability --set n=5 --set p=0.9 --measure --seeds 200'],
     },
   },
-  processes: {
-    system: { examples: ['system check --help'] },
-    'system check': {
-      exits: 'help.systemCheck.exits',
-      examples: ['system check ./redis.ts  # needs an adapter'],
-    },
-    maelstrom: { examples: ['maelstrom test --help'] },
-    'maelstrom test': {
-      exits: 'help.common.exits',
-      examples: [
-        'maelstrom test -w broadcast --bin ./node --node-count 5 --time-limit 20 --rate 10 --nemesis partition  # needs a program',
-      ],
-    },
-    'maelstrom serve': {
-      examples: ['maelstrom serve --open  # runs until stopped'],
-    },
-  },
-  histories: {
-    check: {
-      exits: 'help.common.exits',
-      examples: ['check history.edn --model register'],
-    },
-    convert: {
-      examples: ['convert history.edn history.jsonl'],
-    },
-    models: { examples: ['models'] },
-  },
+  processes: helpOfTools('processes'),
+  histories: helpOfTools('histories'),
   teaching: {
     labs: { examples: ['labs'] },
     'labs grade': {

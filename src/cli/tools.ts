@@ -6,6 +6,7 @@ import { historiesTool } from '../tools/histories/cli/tool.ts'
 import { queueTool } from '../tools/queue/cli/tool.ts'
 import { systemsTool } from '../tools/systems/cli/tool.ts'
 import type { CommandContext, CommandGroup } from './command-context.ts'
+import type { HelpGroups } from './command-help.ts'
 import type { Terminal } from './output/terminal.ts'
 
 /** A tool's own options on one of the lab's commands. */
@@ -21,6 +22,7 @@ export interface CommandVariant {
 
 export interface CliTool {
   readonly commands: readonly CommandGroup[]
+  readonly help: HelpGroups
   readonly variants?: { readonly [command in 'run' | 'test' | 'init']?: CommandVariant }
   /** Connects to the server of `campaign --queue`. */
   readonly connectQueue?: (

@@ -47,7 +47,8 @@ export async function serve(
     await host.close()
     throw error
   }
-  if (adapter !== undefined) await host.api['system.experiment']().catch(closeAndRethrow)
+  // The tool for real systems loads the adapter, so that a broken one is refused before the server starts.
+  if (adapter !== undefined) await host.request('system.experiment', []).catch(closeAndRethrow)
   const fragment = runFile === undefined ? '' : `#run=${await host.openRun(runFile).catch(closeAndRethrow)}`
   const server = await startAppServer(host, { port, pages: rendererFolder }).catch(closeAndRethrow)
   const listening = textFor('server.listening', { address: server.address + fragment })

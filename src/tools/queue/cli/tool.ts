@@ -7,5 +7,12 @@ export const queueTool: CliTool = {
       async () => (await import('./campaign-worker-command.ts')).addCampaignWorkerCommand,
     ],
   ],
+  help: {
+    seeds: {
+      'campaign-worker': {
+        examples: ['campaign-worker --queue redis://localhost:6379  # needs Redis'],
+      },
+    },
+  },
   connectQueue: async (...parameters) => (await import('./connect-queue.ts')).connectQueue(...parameters),
 }

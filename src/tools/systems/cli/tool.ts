@@ -63,6 +63,25 @@ export const systemsTool: CliTool = {
     [['system'], () => addSystemCommand],
     [['maelstrom'], async () => (await import('./maelstrom-command.ts')).addMaelstromCommand],
   ],
+  help: {
+    processes: {
+      system: { examples: ['system check --help'] },
+      'system check': {
+        exits: 'help.systemCheck.exits',
+        examples: ['system check ./redis.ts  # needs an adapter'],
+      },
+      maelstrom: { examples: ['maelstrom test --help'] },
+      'maelstrom test': {
+        exits: 'help.common.exits',
+        examples: [
+          'maelstrom test -w broadcast --bin ./node --node-count 5 --time-limit 20 --rate 10 --nemesis partition  # needs a program',
+        ],
+      },
+      'maelstrom serve': {
+        examples: ['maelstrom serve --open  # runs until stopped'],
+      },
+    },
+  },
   variants: { run, test, init },
 }
 
