@@ -1,4 +1,7 @@
-/** Groups the events of a trace into steps: an input of a node or client, with all that followed from it there. */
+/**
+ * Groups the events of a trace into steps: an input of a node or client, with all that followed from it there. It infers
+ * causes from the trace alone, whereas the transcript and `Causality` take them from a replay.
+ */
 import type { Json } from '../../base/json.ts'
 import type { CodeNote, CodeView } from '../../code/notes.ts'
 import { isClient, type Address, type NodeId } from '../../model/identity.ts'
