@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Plugin } from 'vite'
-import { areaOf } from '../src/core/text/catalogue.ts'
+import { areaOf, keyPrefixOf } from '../src/core/text/catalogue.ts'
 import { languages } from '../src/core/text/language.ts'
 
 const prefix = 'virtual:messages/'
@@ -52,7 +52,8 @@ export function localesPlugin(root: string): Plugin {
         const areas = new Map<string, { [key: string]: string }>()
         for (const [key, message] of readLocale(root, language)) {
           const area = areaOf(key)
-          if (isBundled(area)) areas.set(area, Object.assign(areas.get(area) ?? {}, { [key]: message }))
+          const name = key.slice(keyPrefixOf(area).length)
+          if (isBundled(area)) areas.set(area, Object.assign(areas.get(area) ?? {}, { [name]: message }))
         }
         return [...areas].map(([area, messages]) => [`${language}/${area}`, JSON.stringify(messages)])
       })

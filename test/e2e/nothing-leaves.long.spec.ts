@@ -3,7 +3,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { expect, test } from './app.fixture.ts'
 
-test('The first screen loads at most 2.6 MB', async ({ app }) => {
+test('The first screen loads at most 2.5 MB', async ({ app }) => {
   await app.waitForLoadState('networkidle')
   const sizes = await app.evaluate(() =>
     performance
@@ -12,7 +12,7 @@ test('The first screen loads at most 2.6 MB', async ({ app }) => {
   )
   const bytes = sizes.reduce((sum, size) => sum + size, 0)
   expect(bytes).toBeGreaterThan(500_000)
-  expect(bytes).toBeLessThanOrEqual(2_600_000)
+  expect(bytes).toBeLessThanOrEqual(2_500_000)
 })
 
 test('The content security policy blocks requests to other hosts in a new tab, and the URL contains no token', async ({

@@ -10,7 +10,10 @@ type Messages = ReadonlyMap<string, string>
 /** Returns the part that would hold a key; undefined if the language has no such part. */
 export type CatalogueSource = (language: Language, key: string) => Messages | undefined
 
-/** The JSON text of each area, by `<language>/<area>`. build/locales-plugin.ts writes it. */
+/**
+ * The JSON text of each area, by `<language>/<area>`. Its keys lack the area's `keyPrefixOf`, which would be a tenth of
+ * the text. build/locales-plugin.ts writes it.
+ */
 export interface MessageBundle {
   readonly [path: string]: string
 }
@@ -30,21 +33,25 @@ export function extendCatalogue(bundle: MessageBundle): void {
 }
 
 export function bundledCatalogue(bundle: MessageBundle): CatalogueSource {
-  return lazyCatalogue(areaOf, (language, area) => bundle[`${language}/${area}`])
+  return lazyCatalogue(areaOf, (language, area) => bundle[`${language}/${area}`], keyPrefixOf)
 }
 
-/** A source that calls `read` for the JSON text of a part when the part is first needed. */
+/** A source that calls `read` for the JSON text of a part when the part is first needed. `prefixOf` completes its keys. */
 export function lazyCatalogue(
   partOf: (key: string) => string,
   read: (language: Language, part: string) => string | undefined,
+  prefixOf: (part: string) => string = () => '',
 ): CatalogueSource {
   const parsed = new Map<string, Messages>()
   return (language, key) => {
     const part = partOf(key)
     const path = `${language}/${part}`
     const text = parsed.has(path) ? undefined : read(language, part)
-    if (text !== undefined)
-      parsed.set(path, new Map(Object.entries(JSON.parse(text) as { [key: string]: string })))
+    if (text !== undefined) {
+      const prefix = prefixOf(part)
+      const entries = Object.entries(JSON.parse(text) as { [key: string]: string })
+      parsed.set(path, new Map(entries.map(([name, message]) => [prefix + name, message])))
+    }
     return parsed.get(path)
   }
 }
@@ -74,6 +81,11 @@ export function messagesIn(area: string, language: Language): Messages {
 /** A key starts with its area. Earlier releases also stored texts whose key is their English text. */
 export function areaOf(key: string): string {
   return /^([a-z][\w-]*)\.\w/.exec(key)?.[1] ?? 'released'
+}
+
+/** The text with which every key of an area starts. */
+export function keyPrefixOf(area: string): string {
+  return area === 'released' ? '' : `${area}.`
 }
 
 function partWith(key: string, language: Language): Messages | undefined {
