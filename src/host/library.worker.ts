@@ -1,5 +1,5 @@
 /** The library on a thread of its own: reading, verifying and reporting on large runs must not hold up the window. */
-import { thisThread } from '#platform/threads.ts'
+import { shrinkHeapWhenIdle, thisThread } from '#platform/threads.ts'
 import type { GradingProgress } from '../contract/lab.ts'
 import type { LibraryProgress } from '../contract/run.ts'
 import { libraryCalls } from './run-store/library-calls.ts'
@@ -19,3 +19,4 @@ const notify = (progress: LibraryNotification['progress']): void =>
 const library = new RunLibrary(folders, notify)
 
 serveCalls(port, labLibraryCalls(library, folders, notify), libraryCalls(folders), library)
+shrinkHeapWhenIdle()

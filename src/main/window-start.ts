@@ -7,6 +7,7 @@ import { nearestLanguage } from '../core/text/language.ts'
 import { withDiskErrors } from '../platform/disk-problem.ts'
 import { exitProcess } from '../platform/node/exit.ts'
 import { defaultDataFolder, freeBytes, makeWritableFolder } from '../platform/node/folders.ts'
+import { shrinkIdleHeaps } from '../platform/node/idle-heap.ts'
 import { awaitClosingInstance } from './closing-instance.ts'
 import { useCompileCache } from './compile-cache.ts'
 import { openDesktopApp } from './desktop-app.ts'
@@ -46,6 +47,7 @@ export function startWindow({ dataFolder, adapter, files }: WindowArguments): vo
   // Chromium would search the network for a proxy, and fetch its script, although no page makes a request.
   app.commandLine.appendSwitch('no-proxy-server')
   applyGtkTheme()
+  shrinkIdleHeaps()
   // A named data folder may come from someone else, so no bytecode is loaded from it.
   const codeCache = namedFolder === ''
   if (codeCache) useCompileCache(join(app.getPath('sessionData'), 'compile-cache'))

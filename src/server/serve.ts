@@ -6,6 +6,7 @@ import { nearestLanguage, type Language } from '../core/text/language.ts'
 import { textFor } from '../core/text/catalogue-text.ts'
 import { describeFatalErrors, writeOutput } from '../platform/node/exit.ts'
 import { defaultDataFolder } from '../platform/node/folders.ts'
+import { shrinkIdleHeaps } from '../platform/node/idle-heap.ts'
 import { rendererFolder } from '../platform/node/shipped.ts'
 import { createHost } from '../host/host.ts'
 import { parseServerArguments } from './arguments.ts'
@@ -35,6 +36,7 @@ export async function serve(
   // The limit set in engine-flags.mjs is meant for this thread only; worker threads set their own.
   setFlagsFromString('--max-semi-space-size=0')
   describeFatalErrors(fatalErrorMessage)
+  shrinkIdleHeaps()
 
   const language = chosenLanguage ?? nearestLanguage(Intl.DateTimeFormat().resolvedOptions().locale)
   const host = await createHost({

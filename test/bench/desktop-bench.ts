@@ -10,7 +10,8 @@ import { lateClicks, lateMinute, longRunId, writeLongRun } from './late-clicks.t
 import { usageOf } from './process-usage.ts'
 import { secondsUntil, waitInPage } from './wait-in-page.ts'
 
-const settleMs = { bare: 3_000, home: 4_000, running: 10_000, paused: 5_000 }
+/** At Home, the spare threads load, and then shrink their heaps. */
+const settleMs = { bare: 3_000, home: 9_000, running: 10_000, paused: 5_000 }
 /** V8 collects each heap once when it becomes idle, which would be most of a few seconds of a pause. */
 const watchMs = { running: 6_000, paused: 20_000 }
 const pausedCoresMax = 0.03

@@ -1,5 +1,5 @@
 /** The worker thread for a campaign's seeds, random fault schedules and bug searches. */
-import { thisThread } from '#platform/threads.ts'
+import { shrinkHeapWhenIdle, thisThread } from '#platform/threads.ts'
 import { runTrial } from '../../core/campaign/detectors.ts'
 import { checkStormSeed } from '../../core/campaign/storm-seed.ts'
 import { remedyTrial } from '../../core/comparison/remedy-trial.ts'
@@ -27,3 +27,4 @@ const calls = {
 }
 export type CampaignCalls = typeof calls
 serveCalls(thisThread().port, calls)
+shrinkHeapWhenIdle()

@@ -20,9 +20,17 @@ import { dataAnswer } from '../../core/narrative/result/data-answer.ts'
 import { failoverMsOf } from '../../core/narrative/run-summary.ts'
 import { completeConfig } from '../../core/protocol/contract.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
+import type { Simulation } from '../../core/simulator/simulation.ts'
 import { seedExperiment, type Cell } from './cells.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { laneOf } from '../../core/trace/lane.ts'
+
+/**
+ * The latest short run of each protocol. It is never read, but when an idle heap is shrunk, it keeps the hidden classes
+ * alive, and with them the optimized code. Without it, the next runs take a third longer.
+ */
+const latestRuns = new Map<string, unknown>()
+const keptEventsMax = 20_000
 
 /**
  * The arguments of `seedResult` for one run of a campaign. Only the first seeds are also run without faults, and only
@@ -57,7 +65,10 @@ export function seedResult(
   // Only its list is read, which needs neither a deadline nor windows.
   const requests = new RequestLog(Infinity, Infinity)
   const story: TraceEvent[] = []
+  let eventCount = 0
+  let simulation: Simulation | undefined
   const onEvent = (event: TraceEvent): void => {
+    eventCount++
     const { kind } = event
     suspicions?.observe(event)
     if (kind === 'sent') messageSizes.observe(event)
@@ -70,7 +81,9 @@ export function seedResult(
     fingerprinted: false,
     charted,
     onEvent,
+    drive: (made) => (simulation = made).run(),
   })
+  if (eventCount <= keptEventsMax) latestRuns.set(experiment.protocol, [simulation, verdicts, measures])
   const run = { experiment: outcome.experiment, measures, verdicts, moveRows }
   const workUntilUs = run.experiment.durationSeconds * 1_000_000
   // A takeover after the workload may be due to the healing of all faults.

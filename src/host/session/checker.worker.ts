@@ -1,6 +1,6 @@
 /** The worker thread that records and checks a run. */
 import { memoryDatabase } from '#platform/database.ts'
-import { thisThread, threadData } from '#platform/threads.ts'
+import { shrinkHeapWhenIdle, thisThread, threadData } from '#platform/threads.ts'
 import { baselineOf } from '../../core/experiment/deadline.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { createInProgressQueries, type InProgressQueries } from './in-progress-queries.ts'
@@ -19,3 +19,4 @@ const recorder = new RunRecorder(setup, (notice) => port.postMessage(notice))
 
 export type CheckerCalls = InProgressQueries & CallsOf<Omit<RunRecorder, keyof InProgressQueries>>
 serveCalls(port, createInProgressQueries(recorder), recorder)
+shrinkHeapWhenIdle()

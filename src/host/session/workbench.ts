@@ -8,6 +8,7 @@
  * - An owner is a program that steers a session, such as a lab's incident. An owned run is saved, and never discarded.
  * - Spares are threads that load their code in advance, so that a live run starts quickly.
  */
+import { setOnWallClock } from '#platform/threads.ts'
 import { localLaunch, type Launch } from '../../contract/launch.ts'
 import type { SeenTexts } from '../../contract/merged-texts.ts'
 import type { BranchAnswer } from '../../contract/run.ts'
@@ -369,6 +370,7 @@ export class Workbench {
       state !== undefined &&
       !driverCapabilities[state.experiment.driver].hasVirtualTime &&
       clockPhases.includes(state.phase)
+    setOnWallClock(isOnWallClock)
     this.#onWallClock?.(isOnWallClock ? state : null)
   }
 
