@@ -34,7 +34,7 @@ export function fileOutput(path: string, head: RunHead): RunOutput {
   remove(temporary)
   let file: RunFileWriter
   try {
-    file = withFinalName(() => RunFileWriter.begin(temporary, head))
+    file = withFinalName(() => RunFileWriter.begin(temporary, head, { isTemporary: true }))
   } catch (error) {
     remove(temporary)
     throw error

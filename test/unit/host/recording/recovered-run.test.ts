@@ -81,7 +81,7 @@ test('an interrupted run without events is deleted', async () => {
   const run = await sampleRun()
   RunFileWriter.begin(journalPath(run.id), run).close()
   writeFileSync(journalPath('empty'), '')
-  expect(() => RunFileWriter.begin(journalPath('without-tables'), run, 1)).toThrow('full')
+  expect(() => RunFileWriter.begin(journalPath('without-tables'), run, { pageCountMax: 1 })).toThrow('full')
   expect(library.recover(findUnfinishedRuns(folders.journals)).ids).toEqual([])
   expect(readdirSync(folders.journals)).toEqual([])
 })
