@@ -37,7 +37,8 @@ export class LabRegistry {
   readonly #copies: TeacherCopies
   #stamp = ''
   #teacher: TeacherLabs = { labs: [], problems: [] }
-  #earlier: readonly Lab[] | null = null
+  /** By the lab's id. */
+  readonly #earlier = new Map<string, readonly Lab[]>()
   /** The lab that its author is trying, if there is one. */
   #tryouts: readonly Lab[] = []
   readonly #opened = new Set<string>()
@@ -95,6 +96,11 @@ export class LabRegistry {
     })
   }
 
+  /** A built-in lab as it is now, and not as it was drawn for the student. */
+  shipped(id: string): Lab {
+    return this.#currentOf(findLab(this.#shippedOutlines, id).id)
+  }
+
   get current(): readonly Lab[] {
     return this.#outlines.map(({ id }) => this.#currentOf(id))
   }
@@ -121,18 +127,26 @@ export class LabRegistry {
     const lab = this.#currentOf(id)
     const revision = this.#progress.revisionOf(id)
     if (revision === null || revision === lab.hash) return lab
-    const started = findRevision(this.revisions, id, revision)
+    const started = findRevision(this.revisionsOf(id), id, revision)
     return started === undefined || isGradedAsCurrent(started, lab) ? lab : started
   }
 
-  /** The current labs, followed by their earlier revisions. */
-  get revisions(): Lab[] {
-    return [...this.current, ...(this.#earlier ??= earlierRevisions(this.#dataFolder))]
+  /** The current revision of a lab, followed by its earlier ones. Empty for an unknown id. */
+  revisionsOf(id: string): Lab[] {
+    const earlier = this.#earlier.get(id) ?? earlierRevisions(this.#dataFolder, [], id)
+    this.#earlier.set(id, earlier)
+    return this.#outlines.some((lab) => lab.id === id) ? [this.#currentOf(id), ...earlier] : [...earlier]
   }
 
-  /** Like `revisions`, for the teacher: her own copy of a lab grades, even if she has also opened its handout. */
+  /** Like `revisionsOf`, for the teacher: her own copy of a lab grades, even if she has also opened its handout. */
+  gradingRevisionsOf(id: string): Lab[] {
+    const own = this.#copies.revisions.filter((lab) => lab.id === id)
+    return withTeacherCopies(own, this.revisionsOf(id))
+  }
+
+  /** Those of all labs, which take seconds to read. */
   get gradingRevisions(): Lab[] {
-    return withTeacherCopies(this.#copies.revisions, this.revisions)
+    return withTeacherCopies(this.#copies.revisions, [...this.current, ...earlierRevisions(this.#dataFolder)])
   }
 
   /** Why one of the user's labs cannot grade, by its id. */
@@ -142,7 +156,7 @@ export class LabRegistry {
 
   /** Changes whenever a lab's submissions would be graded otherwise. */
   gradingStampOf(id: string): string {
-    const hashes = this.gradingRevisions.filter((lab) => lab.id === id).map(({ hash }) => hash)
+    const hashes = this.gradingRevisionsOf(id).map(({ hash }) => hash)
     return [...hashes, this.#copies.stampOf(id)].join()
   }
 
@@ -166,7 +180,7 @@ export class LabRegistry {
     const hasPassedMore = progress.passed.length > this.#progress.of(id).passed.length
     // No revision is later than the current one, so the earlier ones need not be read.
     if (present === hash && !hasPassedMore) return false
-    const { revisions } = this
+    const revisions = this.revisionsOf(id)
     const [replaced, inUse] = [revision, present].map((name) => findRevision(revisions, id, name))
     if (replaced === undefined || inUse === undefined) return false
     return hasSameGrading(replaced, inUse)
@@ -235,7 +249,7 @@ export class LabRegistry {
     this.#load()
     const lab = this.#currentOf(installed.id)
     const former =
-      revision === null || revision === lab.hash ? undefined : findRevision(this.revisions, lab.id, revision)
+      revision === null || revision === lab.hash ? undefined : findRevision(this.revisionsOf(lab.id), lab.id, revision)
     const dropped = former === undefined ? [] : this.#progress.carryOver(former, lab)
     return { lab, redone: lab.steps.flatMap(({ id }, index) => (dropped.includes(id) ? index + 1 : [])) }
   }
@@ -259,7 +273,7 @@ export class LabRegistry {
     this.#stamp = teacherLabsStamp(this.#dataFolder)
     this.#teacher = readTeacherLabs(this.#dataFolder, this.#presets)
     for (const problem of this.#teacher.problems) warn(formatText(problem, 'en'))
-    this.#earlier = null
+    this.#earlier.clear()
     try {
       for (const lab of this.#teacher.labs) archiveTeacherLab(lab, this.#dataFolder)
     } catch (error) {

@@ -24,7 +24,7 @@ import {
 } from '../../core/lab/board/puzzle.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
 import type { LabRegistry } from './lab-registry.ts'
-import { findLab, isShipped, stepOf } from './labs.ts'
+import { stepOf } from './labs.ts'
 import type { LabProgressStore } from './progress/lab-progress.ts'
 
 export type PuzzlesApi = Pick<
@@ -70,8 +70,7 @@ export function puzzlesApi(registry: LabRegistry, progress: LabProgressStore): P
     },
     'labs.tryPuzzle': async (moves, predicted, { lab, step } = homePuzzle) => {
       // A teacher's puzzle is played only in its lab.
-      const builtIn = registry.current.filter(({ id }) => isShipped(id))
-      const graded = studentPuzzle(stepOf(findLab(builtIn, lab), step, ['puzzle']))
+      const graded = studentPuzzle(stepOf(registry.shipped(lab), step, ['puzzle']))
       // The prediction earns points in the lab, so only Home's puzzle, which introduces it, shows its answer here.
       const { correct: _, ...withoutPrediction } = graded
       const puzzle = lab === homePuzzle.lab && step === homePuzzle.step ? graded : withoutPrediction

@@ -26,14 +26,20 @@ import {
 } from '../../../core/lab/revision.ts'
 import { withDiskErrors } from '../../../platform/disk-problem.ts'
 import { readPresets } from '../../presets/presets.ts'
-import { isShipped, teacherLabsFolder, readLabOrNothing, readLabs } from '../labs.ts'
+import { isShipped, teacherLabsFolder, readLabOrNothing } from '../labs.ts'
 import { withCorrectedKeys } from './corrected-keys.ts'
 import { labFileName, labNamesIn } from '../../presets/shipped-labs.ts'
 
-interface ShippedRelease {
+/** Releases between which no preset has changed share one list. */
+interface Release {
   readonly release: string
   readonly presets: Preset[]
-  readonly labs: readonly Lab[]
+}
+
+interface KnownReleases {
+  /** Those of this version. */
+  readonly presets: Preset[]
+  readonly all: readonly Release[]
 }
 
 /** By release and lab. A release need not list a hash that the next one has too. */
@@ -41,8 +47,9 @@ type ReleasedHashes = Record<string, Record<string, string>>
 
 const folderName = 'lab-revisions'
 
-/** They take a second to read, and do not change when a teacher's lab does. */
-let shipped: readonly ShippedRelease[] | null = null
+let known: KnownReleases | null = null
+/** Each release's built-in labs, by the id that was asked for. All take a second to read, and they never change. */
+const shippedLabs = new Map<string | undefined, readonly Lab[][]>()
 
 /**
  * Ignores load errors. Errors in current labs are reported when they are listed, and a lab may be invalid under an
@@ -52,50 +59,61 @@ const ignore = (): void => undefined
 
 /**
  * The labs of every release, newest first, and the former files of teachers' labs, whose `earlier.release` is null.
- * A teacher's file is read once per release, since it inherits that release's presets. `files` replace the labs in the
- * data folder, which then count as former files.
+ * A teacher's file is read once per list of presets, since it inherits its release's. `files` replace the labs in the
+ * data folder, which then count as former files. With `onlyId`, no other lab of the data folder or the app is read.
  */
-export function earlierRevisions(dataFolder: string, files: readonly string[] = []): Lab[] {
+export function earlierRevisions(dataFolder: string, files: readonly string[] = [], onlyId?: string): Lab[] {
   const archive = joinPath(dataFolder, folderName)
   const archived = (isFolder(archive) ? listFolder(archive) : []).map((name) => joinPath(archive, name))
   const given = files.map((path) => baseNameOf(joinPath(path, '..')))
   const readOwn = (presets: Preset[]): { current: Lab[]; former: Lab[] } => {
-    const installed = readLabs(ignore, teacherLabsFolder(dataFolder), presets)
+    const readFile = (path: string): Lab[] => readLabOrNothing(path, ignore, presets)
+    const readFolder = (folder: string): Lab[] =>
+      labNamesIn(folder)
+        .filter((name) => name === (onlyId ?? name))
+        .flatMap((name) => readFile(joinPath(folder, name, labFileName)))
+    const installed = readFolder(teacherLabsFolder(dataFolder))
     const replaced = installed.filter(({ id }) => given.includes(id))
     return {
-      current: [
-        ...files.flatMap((path) => readLabOrNothing(path, ignore, presets)),
-        ...installed.filter((lab) => !replaced.includes(lab)),
-      ],
-      former: [...replaced, ...archived.flatMap((folder) => readLabs(ignore, folder, presets))],
+      current: [...files.flatMap(readFile), ...installed.filter((lab) => !replaced.includes(lab))],
+      former: [...replaced, ...archived.flatMap(readFolder)],
     }
   }
-  const formerFiles = readOwn(readPresets(ignore)).former
-  const released = (shipped ??= readReleases()).flatMap(({ release, presets, labs }) => {
-    const { current, former } = readOwn(presets)
-    formerFiles.push(...former)
-    return [...labs, ...current].map((lab) => ({ ...lab, earlier: { release } }))
-  })
+  const { presets: currentPresets, all } = (known ??= readReleases())
+  const shipped = shippedLabs.get(onlyId) ?? readShippedLabs(all, onlyId)
+  shippedLabs.set(onlyId, shipped)
+  const presetLists = new Set([currentPresets, ...all.map(({ presets }) => presets)])
+  const own = new Map([...presetLists].map((presets) => [presets, readOwn(presets)]))
+  const released = all.flatMap(({ release, presets }, index) =>
+    [...shipped[index]!, ...own.get(presets)!.current].map((lab) => ({ ...lab, earlier: { release } })),
+  )
+  const formerFiles = [...own.values()].flatMap(({ former }) => former)
   return [...released, ...formerFiles.map((lab) => ({ ...lab, earlier: { release: null } }))]
 }
 
-function readReleases(): ShippedRelease[] {
+function readReleases(): KnownReleases {
+  const presets = readPresets(ignore)
+  const all: Release[] = []
+  for (const release of releases)
+    all.push({ release, presets: presetsOfRelease(release, all.at(-1)?.presets ?? presets) })
+  return { presets, all }
+}
+
+function readShippedLabs(all: readonly Release[], onlyId: string | undefined): Lab[][] {
   const builtInFolders = [joinPath(resourcesFolder, 'labs')]
-  let presets = readPresets(ignore)
   /** By path. Most files serve several releases, and give the same lab until one of these has other presets. */
   const builtInLabs = new Map<string, Lab[]>()
   const table = JSON.parse(readText(joinPath(resourcesFolder, folderName, 'hashes.json'))) as ReleasedHashes
   const hashes: ReleasedHashes[string] = {}
-  return releases.map((release) => {
+  return all.map(({ release, presets }, index) => {
     Object.assign(hashes, table[release])
-    if (isFolder(presetsFolderOf(release))) builtInLabs.clear()
-    presets = presetsOfRelease(release, presets)
+    if (presets !== all[index - 1]?.presets) builtInLabs.clear()
     builtInFolders.unshift(joinPath(resourcesFolder, folderName, release, 'labs'))
     const labs: Lab[] = []
     for (const folder of builtInFolders)
       for (const name of labNamesIn(folder)) {
         const [id, path] = [currentLabId(name), joinPath(folder, name, labFileName)]
-        if (labs.some((lab) => lab.id === id)) continue
+        if (id !== (onlyId ?? id) || labs.some((lab) => lab.id === id)) continue
         if (!builtInLabs.has(path)) builtInLabs.set(path, readLabOrNothing(path, ignore, presets))
         labs.push(
           ...builtInLabs
@@ -105,7 +123,7 @@ function readReleases(): ShippedRelease[] {
             ),
         )
       }
-    return { release, presets, labs }
+    return labs
   })
 }
 
@@ -123,9 +141,9 @@ export function isGradedAsCurrent(earlier: Lab, current: Lab): boolean {
 }
 
 /** The presets of a release. `later` holds those of the following release. */
-export function presetsOfRelease(release: string, later: readonly Preset[]): Preset[] {
+export function presetsOfRelease(release: string, later: Preset[]): Preset[] {
   const folder = presetsFolderOf(release)
-  return uniqueById([...(isFolder(folder) ? readPresets(ignore, folder) : []), ...later])
+  return isFolder(folder) ? uniqueById([...readPresets(ignore, folder), ...later]) : later
 }
 
 function presetsFolderOf(release: string): string {

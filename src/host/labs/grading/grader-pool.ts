@@ -11,6 +11,7 @@ import { StalledError } from '../../../platform/watchdog.ts'
 import { createCaller, type Caller } from '../../../platform/worker-call.ts'
 import type { GraderCalls, GraderNotification } from './grader.worker.ts'
 import type { SubmissionOptions } from './submission-grading.ts'
+import { revisionsFor, submittedLabId } from './submitted-lab.ts'
 
 export type PoolGradingOptions = Pick<SubmissionOptions, 'seeds' | 'isRegrade' | 'signal' | 'onProgress'>
 
@@ -41,10 +42,11 @@ export class GraderPool {
     labs: readonly Lab[],
     { seeds, isRegrade, signal, onProgress }: PoolGradingOptions,
   ): Promise<SubmissionGrade> {
+    const own = revisionsFor(submittedLabId(text), (id) => labs.filter((lab) => lab.id === id))
     return this.#run(signal, (grader) => {
       grader.onProgress = onProgress
       const threadsMax = Math.ceil(this.#size / this.#count)
-      return grader.call('grade', file, text, labs, { seeds, isRegrade, threadsMax })
+      return grader.call('grade', file, text, own ?? labs, { seeds, isRegrade, threadsMax })
     })
   }
 

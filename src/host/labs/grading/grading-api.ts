@@ -18,6 +18,7 @@ import type { LibraryThread } from '../lab-library.ts'
 import type { LabRegistry } from '../lab-registry.ts'
 import { findLab } from '../labs.ts'
 import { ClassStore } from './class-store.ts'
+import { revisionsFor, submittedLabId } from './submitted-lab.ts'
 import { parseMarksFile, type TeacherPointsStore } from './teacher-points-store.ts'
 
 export type GradingApi = ApiSection<'grading'> &
@@ -29,7 +30,9 @@ export function gradingApi(
   { call }: LibraryThread,
   uploads: Uploads,
 ): GradingApi {
-  const revisionsOf = (id: string): Lab[] => registry.gradingRevisions.filter((lab) => lab.id === id)
+  const revisionsOf = (id: string): Lab[] => registry.gradingRevisionsOf(id)
+  const labsFor = (id: string | null): readonly Lab[] =>
+    revisionsFor(id, revisionsOf) ?? registry.gradingRevisions
   const store = new ClassStore(joinPath(folder, 'submissions'), (lab) =>
     hashOf([appVersion(), buildId(), registry.gradingStampOf(lab)].join()),
   )
@@ -45,7 +48,7 @@ export function gradingApi(
     const { text: content, choices } = store.find(id)
     const { seeds, isRegrade } = changed ?? choices
     const file = { name: id + submissionExtension, mediaType: '', encoding: 'utf8', content } as const
-    const grade = await call('grade', file, registry.gradingRevisions, {
+    const grade = await call('grade', file, labsFor(submittedLabId(content)), {
       seeds: seeds ?? undefined,
       isRegrade,
     }).catch(withDamagedVersion)
@@ -62,7 +65,7 @@ export function gradingApi(
   return {
     'labs.grade': async (file, seeds = null, isRegrade = false, origin) => {
       const sent = 'upload' in file ? await uploads.takeContent(file.upload, fileBytesMax.submission) : file
-      const grade = await call('grade', sent, registry.gradingRevisions, {
+      const grade = await call('grade', sent, labsFor(submittedLabId(sent.content, sent.encoding)), {
         seeds: seeds ?? undefined,
         isRegrade,
       }).catch(withDamagedVersion)
@@ -70,7 +73,7 @@ export function gradingApi(
         store.add(submissionText(bytesOf(sent.content, sent.encoding)), origin, { seeds, isRegrade }, grade)
       return grade
     },
-    'labs.revisions': async (id) => revisionsOf(findLab(registry.gradingRevisions, id).id),
+    'labs.revisions': async (id) => revisionsOf(findLab(labsFor(id), id).id),
     'labs.teacherPoints': async () => teacherPoints.read(),
     'grading.class': async () => {
       registry.refresh()

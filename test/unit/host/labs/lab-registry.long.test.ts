@@ -1,9 +1,12 @@
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
+import { earlierRevisions } from '../../../../src/host/labs/files/lab-revisions.ts'
 import { LabRegistry } from '../../../../src/host/labs/lab-registry.ts'
 import { readShippedLab } from '../../../../src/host/labs/labs.ts'
 import { LabProgressStore } from '../../../../src/host/labs/progress/lab-progress.ts'
 import { readPresets } from '../../../../src/host/presets/presets.ts'
+import { markedLabFolder } from '../../grading/marked-class.ts'
 import { scratchFolder } from '../scratch-folder.ts'
 
 test('a built-in lab is validated only when it is opened, and is listed as it would be after that', () => {
@@ -38,4 +41,24 @@ test('the list of puzzles validates only the labs that have one, and each only o
   expect(read).toHaveBeenCalledTimes(found.length)
   expect(found).toEqual(registry.current.filter(({ steps }) => steps.some(({ kind }) => kind === 'puzzle')))
   expect(found).not.toEqual([])
+})
+
+test("a lab's revisions are read without the other labs, and are the same as among them", () => {
+  const folder = scratchFolder()
+  const read = vi.fn(readShippedLab)
+  const registry = new LabRegistry(
+    folder,
+    readPresets((message) => expect.fail(message)),
+    () => ({ language: 'en', theme: 'system', layout: {} }),
+    new LabProgressStore(join(folder, 'labs.json')),
+    { read },
+  )
+  const text = readFileSync(join(markedLabFolder, 'lab.json'), 'utf8')
+  for (const version of [text, text.replace(': 41', ': 43')]) registry.install(version)
+  const ids = ['marked', 'bank-without-coordinator', 'unknown']
+  const alone = ids.map((id) => registry.revisionsOf(id))
+  expect(read.mock.calls.map(([id]) => id)).toEqual(['bank-without-coordinator'])
+  expect(new Set(alone[0]!.map(({ hash }) => hash)).size).toBe(2)
+  const all = [...registry.current, ...earlierRevisions(folder)]
+  expect(alone).toEqual(ids.map((id) => all.filter((lab) => lab.id === id)))
 })
