@@ -1,54 +1,35 @@
 /** Time may grow no faster than the job: the window's features, each on a usual input and on ten times that. */
-import { copyFileSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
+import { copyFileSync, existsSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Locator } from '@playwright/test'
 import { startOfPlay } from '../../src/core/lab/board/saved-play.ts'
 import { readReportFile, reportFileText } from '../../src/host/reports/report-file.ts'
-import { temporaryFolder } from '../../src/platform/node/folders.ts'
 import { rootFolder } from '../../src/platform/node/shipped.ts'
 import { formatPlayState } from '../../src/renderer/stores/library/play-address.ts'
-import { inMainProcess, inspectArgument } from '../desktop/main-process.ts'
 import { handOver } from '../desktop/ordinary-user.ts'
 import { t } from '../e2e/screen-text.ts'
 import { Workbench } from '../e2e/workbench.ts'
-import { writeBareWindow } from './bare-window.ts'
-import { clickCost, type ClickCost } from './click-cost.ts'
 import { commandSeconds } from './command-seconds.ts'
 import { writeEdnFile } from './edn-file.ts'
-import { numberText, type Figure } from './figure.ts'
-import { withWindow, type Started } from './fresh-window.ts'
-import { secondsUntil } from './wait-in-page.ts'
+import { actionsIn, after, id, notice, type Feature } from './feature-actions.ts'
+import { featureBench } from './feature-bench.ts'
+import type { Figure } from './figure.ts'
+import type { Started } from './fresh-window.ts'
 
-const featureMsMax = 300_000
-const quickSecondsMax = 1 / 3
-/** CPU time is counted in hundredths of a second, so a smaller one is no divisor. */
-const cpuSecondsMin = 0.05
+export function clicksBench(report: (figure: Figure) => void): Promise<void> {
+  function addRuns(folder: string, runs: string): void {
+    for (const name of ['flapping.faultline', 'crash.faultline'])
+      copyFileSync(join(folder, name), join(runs, name))
+  }
+  return featureBench({ writeInputs, addRuns, featuresOf }, report)
+}
 
-type Action = () => Promise<unknown>
-/** `prepare` is not timed, since Playwright's search for a control runs in the page. `shows` selects the result. */
-type Feature = readonly [name: string, prepare: () => Promise<Action> | Action, shows: string]
-
-/** Each feature begins on the screen that the one before it leaves. `size` is 1 or 10; a lab, theory and the manual have none. */
-function featuresOf({ page, drop, program }: Started, folder: string, size: number): Feature[] {
+/** A lab, theory and the manual have no size. */
+function featuresOf(app: Started, folder: string, size: number): Feature[] {
+  const { page, program } = app
+  const { follow, open, press, click, type } = actionsIn(app, folder)
   const bench = new Workbench(page)
-  const follow = (hash: string) => () => () => page.evaluate((to) => void (location.hash = to), hash)
-  const open = (names: readonly string[]) => () => () => drop(names.map((name) => join(folder, name)))
-  const press = (key: string) => () => () => page.keyboard.press(key)
-  const click = (control: Locator) => async () => {
-    await dismissNotices()
-    const element = await control.first().elementHandle()
-    return () => element.evaluate((target: HTMLElement) => target.click())
-  }
-  const type = (field: Locator, text: string) => async () => {
-    await field.first().selectText()
-    return () => page.keyboard.insertText(text)
-  }
-  const after = (step: Action, prepare: Feature[1]) => () => step().then(prepare)
   const exported = (key: string) =>
     after(() => bench.button('runs.export').click(), click(page.getByRole('menuitem', { name: t(key) })))
-  async function dismissNotices(): Promise<void> {
-    await bench.button('app.dismiss').evaluateAll((all: HTMLElement[]) => all.forEach((one) => one.click()))
-  }
   /** No selector reaches into the preview's frame. */
   const typeQuestion = (text: string) => async () => {
     const act = await type(page.getByLabel(t('reportEditor.question')), text)()
@@ -66,8 +47,6 @@ function featuresOf({ page, drop, program }: Started, folder: string, size: numb
     writeFileSync(join(folder, 'long.report'), reportFileText({ ...report, parts }))
     handOver(folder)
   }
-  const id = (name: string): string => `[data-testid=${name}]`
-  const notice = `[aria-label="${t('app.notices')}"] li`
   const round = ['fire n1 election', 'deliver all', 'fire n2 election', 'deliver all']
   const moves = Array.from({ length: 10 * size }, () => round).flat()
   const game = new URLSearchParams({ play: 'raft.three', state: formatPlayState({ ...startOfPlay, moves })! })
@@ -126,72 +105,7 @@ function featuresOf({ page, drop, program }: Started, folder: string, size: numb
   ]
 }
 
-export async function clicksBench(report: (figure: Figure) => void): Promise<void> {
-  const folder = temporaryFolder()
-  try {
-    const bare = await withWindow(writeBareWindow, ({ page, startMs }) =>
-      secondsUntil(page, 'canvas', startMs),
-    )
-    const costs: Map<string, ClickCost>[] = []
-    for (const size of [1, 10]) {
-      const inputs = join(folder.path, String(size))
-      writeInputs(inputs, size)
-      handOver(folder.path)
-      costs.push(await costsOf(inputs, size))
-    }
-    for (const [name, usual] of costs[0]!) {
-      const { cpu, wall } = costs[1]!.get(name)!
-      report({
-        name,
-        value: cpu / Math.max(usual.cpu, cpuSecondsMin),
-        unit: 'times the CPU',
-        limit: { is: 'below', value: 10 },
-        detail: [
-          `${pair(usual.cpu, cpu)} CPU s`,
-          `${pair(usual.wall, wall)} s`,
-          `${pair(usual.wall / bare, wall / bare)} of a bare window`,
-        ].join(', '),
-      })
-    }
-    report({
-      name: 'over a third of a second on the usual input',
-      value: [...costs[0]!.values()].filter(({ wall }) => wall > quickSecondsMax).length,
-      unit: 'features',
-      limit: null,
-      detail: `of ${costs[0]!.size}`,
-    })
-  } finally {
-    folder.remove()
-  }
-}
-
-function pair(usual: number, large: number): string {
-  return `${numberText(usual)} : ${numberText(large)}`
-}
-
-function costsOf(folder: string, size: number): Promise<Map<string, ClickCost>> {
-  function addRuns(runs: string): void {
-    for (const name of ['flapping.faultline', 'crash.faultline'])
-      copyFileSync(join(folder, name), join(runs, name))
-  }
-  async function measure(app: Started): Promise<Map<string, ClickCost>> {
-    const costs = new Map<string, ClickCost>()
-    app.page.setDefaultTimeout(featureMsMax)
-    await app.page.locator('main button:enabled').first().waitFor()
-    // The system's dialog is no cost of the app, so each file is saved under a name of its own without one.
-    await inMainProcess(app.program, ({ dialog }) => {
-      dialog.showSaveDialog = () =>
-        Promise.resolve({ canceled: false, filePath: `${process.cwd()}/${process.hrtime.bigint()}` })
-    })
-    for (const [name, prepare, shows] of featuresOf(app, folder, size))
-      costs.set(name, await clickCost(app, await prepare(), shows))
-    return costs
-  }
-  return withWindow(() => rootFolder, measure, addRuns, [inspectArgument])
-}
-
 function writeInputs(folder: string, size: number): void {
-  mkdirSync(folder)
   const durationMs = 20_000 * size
   const late = { atMs: durationMs - 8000, untilMs: durationMs - 4000 }
   const experiments = {

@@ -50,22 +50,23 @@ export function growthBench(report: (figure: Figure) => void): void {
   const folder = temporaryFolder()
   try {
     const [usual, large] = [1, 10].map((size) => costsOf(size, join(folder.path, String(size))))
-    for (const [name, small] of usual!) {
-      const { cpu, wall, peakMb } = large!.get(name)!
-      report({
-        name,
-        value: Math.max(cpu / small.cpu, peakMb / small.peakMb),
-        unit: 'times the CPU or memory',
-        limit: { is: 'below', value: 10 },
-        detail: [
-          `${numberText(small.wall)} : ${numberText(wall)} s`,
-          `${numberText(small.cpu)} : ${numberText(cpu)} CPU s`,
-          `${numberText(small.peakMb)} : ${numberText(peakMb)} MiB`,
-        ].join(', '),
-      })
-    }
+    for (const [name, small] of usual!) report(growthFigure(name, small, large!.get(name)!))
   } finally {
     folder.remove()
+  }
+}
+
+export function growthFigure(name: string, small: Cost, { cpu, wall, peakMb }: Cost): Figure {
+  return {
+    name,
+    value: Math.max(cpu / small.cpu, peakMb / small.peakMb),
+    unit: 'times the CPU or memory',
+    limit: { is: 'below', value: 10 },
+    detail: [
+      `${numberText(small.wall)} : ${numberText(wall)} s`,
+      `${numberText(small.cpu)} : ${numberText(cpu)} CPU s`,
+      `${numberText(small.peakMb)} : ${numberText(peakMb)} MiB`,
+    ].join(', '),
   }
 }
 

@@ -7,6 +7,7 @@ import { clicksBench } from './clicks-bench.ts'
 import { codeBench } from './code-bench.ts'
 import { codeBoardBench } from './code-board-bench.ts'
 import { counterexampleBench } from './counterexample-bench.ts'
+import { courseBench, courseCommandsBench } from './course-bench.ts'
 import { checkBench } from './check-bench.ts'
 import { desktopBench } from './desktop-bench.ts'
 import { editorBench } from './editor-bench.ts'
@@ -29,6 +30,8 @@ const benches: { readonly [name: string]: Bench } = {
   desktop: desktopBench,
   results: resultsBench,
   clicks: clicksBench,
+  course: courseBench,
+  'course-commands': courseCommandsBench,
   typing: typingBench,
   editor: editorBench,
   live: liveBench,
@@ -58,6 +61,8 @@ const slowBenches = [
   'desktop',
   'results',
   'clicks',
+  'course',
+  'course-commands',
   'typing',
   'editor',
   'growth',
