@@ -7,7 +7,8 @@ import { fileURLToPath } from 'node:url'
 import { engineFlags } from '../build/launcher/engine-flags.mjs'
 import type * as CommandLine from '../src/cli/command-line.ts'
 
-export const builtPath = (name: string): string => join(fileURLToPath(import.meta.url), '../../out/main', name)
+export const builtPath = (name: string): string =>
+  join(fileURLToPath(import.meta.url), '../../out/main', name)
 
 /** The arguments with which Node starts each program: `spawn(process.execPath, [...cliProgram, 'run', file])`. */
 export const cliProgram: readonly string[] = [...engineFlags, builtPath('cli.js')]

@@ -6,7 +6,6 @@ import type { EditedLab } from '../../src/core/lab/editing/edited-lab.ts'
 import { handOut, teacherCopyFile } from '../../src/host/labs/handout/hand-out.ts'
 import { temporaryFolder } from '../../src/platform/node/folders.ts'
 import { rootFolder } from '../../src/platform/node/shipped.ts'
-import { t } from '../e2e/screen-text.ts'
 import { Workbench } from '../e2e/workbench.ts'
 import { markedLabFolder, submissionText, workOf, writeClass } from '../unit/grading/marked-class.ts'
 import { homeworkLab, puzzle, storeLab, svg, task } from '../unit/host/labs/homework-lab.ts'
@@ -69,7 +68,11 @@ function featuresOf(app: Started, folder: string): Feature[] {
     ],
     ['a task opens in the editor', click(step(1)), `${id('trial')}[data-state=yes]`],
     ['a question opens in the editor', click(step(5)), `${id('step-preview')} img`],
-    ['its text is typed', type(page.getByTestId('step-form').locator('textarea'), 'Why?'), id('step-preview')],
+    [
+      'its text is typed',
+      type(page.getByTestId('step-form').locator('textarea'), 'Why?'),
+      id('step-preview'),
+    ],
     ['that is undone', click(bench.button('runs.undo')), `${id('step-preview')} img`],
     ['Hand out opens', click(bench.button('handout.button')), id('hand-out')],
     ['the handout is saved', click(bench.button('handout.save')), notice],
@@ -112,7 +115,7 @@ function longLab(size: number): EditedLab {
       ...(step.id === task.id && { experiment: { ...task.experiment, durationSeconds: 8 + copy / 10 } }),
     })),
   )
-  return { ...lab, steps: steps.flat() } as EditedLab
+  return { ...lab, steps: steps.flat() } as unknown as EditedLab
 }
 
 /** About 200 kB. */

@@ -249,7 +249,9 @@ export class LabRegistry {
     this.#load()
     const lab = this.#currentOf(installed.id)
     const former =
-      revision === null || revision === lab.hash ? undefined : findRevision(this.revisionsOf(lab.id), lab.id, revision)
+      revision === null || revision === lab.hash
+        ? undefined
+        : findRevision(this.revisionsOf(lab.id), lab.id, revision)
     const dropped = former === undefined ? [] : this.#progress.carryOver(former, lab)
     return { lab, redone: lab.steps.flatMap(({ id }, index) => (dropped.includes(id) ? index + 1 : [])) }
   }

@@ -25,7 +25,9 @@ const labPackage = (content: object) => ({ kind: 'faultline-lab', format: 1, fil
 const version = { format: 1, madeAt: '2026-03-04T05:00:00.000Z', handout: 'homework', isHandedOut: true }
 const picture = Buffer.from(svg.padEnd(1_000_001)).toString('base64')
 const part = newPart({ kind: 'moment', run: 'a', atUs: 1500 }, 'A moment', { results: [] })
-const report = packedReport(() => ({ date: '2026-03-04', texts: emptyReportTexts, parts: [part] }))
+const report = JSON.parse(
+  reportFileText(packedReport(() => ({ date: '2026-03-04', texts: emptyReportTexts, parts: [part] }))),
+)
 
 /** The subject, the command, its files, and the limit. */
 const cases: [string, string, () => Files, string][] = [
@@ -33,20 +35,37 @@ const cases: [string, string, () => Files, string][] = [
   ['nesting', 'run a.json', () => ({ 'a.json': '['.repeat(4_000_000) }), '100'],
   ['a duration', 'run a.json', () => ({ 'a.json': { ...raft, durationSeconds: 3601 } }), '3600'],
   ['faults', 'run a.json', () => ({ 'a.json': { ...raft, faults: many(10_001, crash) } }), '10000'],
-  ['interventions', 'run a.json', () => ({ 'a.json': { ...raft, deeds: many(10_001, rateChange) } }), '10000'],
+  [
+    'interventions',
+    'run a.json',
+    () => ({ 'a.json': { ...raft, deeds: many(10_001, rateChange) } }),
+    '10000',
+  ],
   ['clients', 'run a.json', () => ({ 'a.json': { ...raft, workload: { clients: 257 } } }), '256'],
   ['nodes', 'run a.json', () => ({ 'a.json': { ...raft, nodes: 10 } }), '9'],
   ['threads', 'campaign a.json --workers 257', () => ({ 'a.json': raft }), '256'],
   ['runs', 'campaign a.json --seeds 100001', () => ({ 'a.json': raft }), '100000'],
-  ['cells', `campaign a.json --seeds 1 --grid durationSeconds=${numbers(101)} --grid workload.clients=${numbers(100)}`, () => ({ 'a.json': raft }), '10000'],
-  ['columns', `campaign a.json --seeds 1 --grid fault=${many(25, (i) => `site:s${i}`).join()}`, () => ({ 'a.json': raft }), '24'],
+  [
+    'cells',
+    `campaign a.json --seeds 1 --grid durationSeconds=${numbers(101)} --grid workload.clients=${numbers(100)}`,
+    () => ({ 'a.json': raft }),
+    '10000',
+  ],
+  [
+    'columns',
+    `campaign a.json --seeds 1 --grid fault=${many(25, (i) => `site:s${i}`).join()}`,
+    () => ({ 'a.json': raft }),
+    '24',
+  ],
   ['a protocol', 'test a.ts', () => ({ 'a.ts': { bytes: 1_000_001 } }), '1 MB'],
   ['a submission', 'labs grade a.handin', () => ({ 'a.handin': { bytes: 256_000_001 } }), '256 MB'],
   ['a report', 'report a.report -o a.html', () => ({ 'a.report': { bytes: 64_000_001 } }), '64 MB'],
   [
     "a report's parts",
     'report a.report -o a.html',
-    () => ({ 'a.report': reportFileText({ ...report, parts: many(101, (i) => ({ ...report.parts[0]!, id: `p${i}` })) }) }),
+    () => ({
+      'a.report': { ...report, parts: many(101, (i) => ({ ...report.parts[0], id: `p${i}` })) },
+    }),
     '100',
   ],
   ['a lab', 'labs check-file a.json', () => ({ 'a.json': { bytes: 5_000_001 } }), '5 MB'],
@@ -73,7 +92,13 @@ const cases: [string, string, () => Files, string][] = [
   [
     "a handout's picture",
     'labs check-file a.faultlab',
-    () => ({ 'a.faultlab': labPackage({ lab: homeworkLab(), files: [{ name: 'figure.svg', base64: picture }], versions: [] }) }),
+    () => ({
+      'a.faultlab': labPackage({
+        lab: homeworkLab(),
+        files: [{ name: 'figure.svg', base64: picture }],
+        versions: [],
+      }),
+    }),
     '1 MB',
   ],
   [

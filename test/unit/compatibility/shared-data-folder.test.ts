@@ -16,7 +16,7 @@ const reworded = { ...current, hash: 'reworded' }
 
 /** It spares reading the revisions of all labs. */
 class Registry extends LabRegistry {
-  override get revisions(): Lab[] {
+  override revisionsOf(): Lab[] {
     return [...this.current, reworded, earlier]
   }
 }
@@ -109,7 +109,7 @@ test('work for an unknown revision is set aside before an answer, and the versio
   expect(await app.offers()).toEqual([])
 
   const laterApp = start(later)
-  vi.spyOn(Registry.prototype, 'revisions', 'get').mockReturnValue([later, current])
+  vi.spyOn(Registry.prototype, 'revisionsOf').mockReturnValue([later, current])
   onTestFinished(() => void vi.restoreAllMocks())
   await laterApp.restore()
   expect([laterApp.shown(), laterApp.progress.of(id).answers]).toEqual(['later', work.answers])
