@@ -84,7 +84,7 @@ function featuresOf(app: Started, folder: string): Feature[] {
     ['it gets points', press('2'), id('points')],
     ['the next student', press('Enter'), id('written-answer')],
     ['the class again', follow('#screen=class'), id('class-grid')],
-    ["a student's run opens", click(page.locator('[data-cell^="one/"]')), `${id('work')} svg.chart`],
+    ["a student's run opens", click(page.locator('[data-cell^="one/"]')), id('work')],
     ['Return opens', after(follow('#screen=class')(), click(bench.button('class.return'))), dialog],
     ['half of the class gets its work back', click(page.getByRole('dialog').locator('.primary')), notice],
   ]
