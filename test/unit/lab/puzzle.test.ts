@@ -192,7 +192,7 @@ describe('a student’s play', () => {
   })
 
   test('outside its lab can be won, but does not reveal the answer to the graded prediction', async () => {
-    const api = puzzlesApi({ current: [lab] } as never, start('trial').progress)
+    const api = puzzlesApi({ shipped: () => lab } as never, start('trial').progress)
     const tried = { lab: lab.id, step: step.id }
     const view = await api['labs.tryPuzzle']([...step.solution], null, tried)
     expect([view.isWon, view.step.correct, view.replay]).toEqual([true, undefined, null])
