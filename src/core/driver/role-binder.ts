@@ -126,9 +126,10 @@ export class RoleBinder {
 
   /** Whether the move needs a node whose addition was left out, or adds one that is there. */
   lacksNode(move: ScheduledMove): boolean {
-    const { nodes } = this.#cluster()
-    if (move.kind === 'addNode') return move.node !== nodeIds(nodes.length + 1).at(-1)
-    return namesIn(move).some((name) => move.roles?.[name] === undefined && !nodes.includes(name))
+    if (move.kind === 'addNode') return move.node !== nodeIds(this.#cluster().nodes.length + 1).at(-1)
+    return namesIn(move).some(
+      (name) => move.roles?.[name] === undefined && !this.#cluster().nodes.includes(name),
+    )
   }
 
   #choose(
