@@ -178,16 +178,19 @@ export async function withGradedWork<T>(
   const submission = handedOut.homework === undefined ? sent : withLastAnswers(sent, handedOut)
   const { id } = current
   const revisions = labs.filter((lab) => lab.id === id && !isFormerFile(lab, current))
-  const { revision, remarks: revisionRemarks } = revisionFor(submission, revisions)
+  const { revision, remarks: unknownRemarks } = revisionFor(submission, revisions)
+  // An earlier version of homework is no surprise: the teacher has handed it out, and her copy has it.
+  const revisionRemarks = handedOut !== current && handedOut.homework === 'keyed' ? [] : unknownRemarks
   const lab = forStudent(revision, submission.student, submission.drawnFor)
   const replays = new SubmissionReplays(submission, options)
   try {
     const isEdited = findRevision(revisions, id, submission.lab.hash) === undefined
+    const former = isEdited ? findRevision(labs, id, submission.lab.hash) : undefined
     const work = { ...options, lab, submission, replays, isEdited, tester }
     const { steps, remarks: editRemarks } = options.steps
       ? { steps: options.steps, remarks: [] }
       : isEdited && !isShipped(id)
-        ? await gradeAfterEdit(work, findRevision(labs, id, submission.lab.hash))
+        ? await gradeAfterEdit(work, former)
         : { steps: await (isEdited ? gradeUnknownRevision(work) : gradeSteps(work)), remarks: [] }
     const { student, drawnFor, madeAt } = submission
     const studentId = submission.studentId?.trim() || null
@@ -195,7 +198,7 @@ export async function withGradedWork<T>(
     const routineRemarks = routineRemarksOn(steps, lab)
     const runRemarks = [
       ...remarksOn(steps, lab),
-      ...shortcutRemarks(steps, lab, submission),
+      ...shortcutRemarks(steps, former ? forStudent(former, student, drawnFor) : lab, submission),
       ...routineRemarks.map(({ remark }) => remark),
     ]
     const nameRemarks = [...new Set(Object.values(drawnFor ?? {}))].map((name) =>
@@ -218,7 +221,6 @@ export async function withGradedWork<T>(
       remarks: [...remarks, ...(isShipped(lab.id) ? [] : playProblems(revision, 0))],
       ...(routineRemarks.length > 0 && { routineRemarks }),
     }
-    const former = isEdited ? findRevision(labs, id, submission.lab.hash) : undefined
     const asSeen =
       former === undefined
         ? lab
