@@ -2,11 +2,13 @@
 import * as v from 'valibot'
 import type { Experiment } from '../core/experiment/experiment.ts'
 import type { SettingValue } from '../core/experiment/setting-value.ts'
+import type { OfferedFault } from '../core/fault/offerable-moves.ts'
 import type { Move, Position } from '../core/lab/board/board.ts'
 import type { GivenPlayId } from '../core/lab/board/given-state.ts'
 import type { GoalCondition, PuzzleStep } from '../core/lab/board/puzzle.ts'
 import type { LabComparison } from '../core/lab/display/illustration.ts'
-import type { GoalChoice } from '../core/lab/editing/goals.ts'
+import type { ReachedGoal } from '../core/lab/editing/board-task.ts'
+import type { GoalChoice, StricterGoal } from '../core/lab/editing/goals.ts'
 import type { ExperimentStep, LabCheck } from '../core/lab/lab.ts'
 import type { NodeId } from '../core/model/identity.ts'
 import type { NodeStateSpan } from '../core/report/result/node-states.ts'
@@ -16,7 +18,7 @@ import type { CatalogueText } from '../core/text/catalogue-text.ts'
 import { languages } from '../core/text/language.ts'
 import { channel, parameter, shapeOf } from './channel-row.ts'
 import { editedLabGuard } from './guard/edited-lab-guard.ts'
-import { choice, id, record, text, unknownChoice, wholeNumber } from './guard/field.ts'
+import { choice, flag, id, record, text, unknownChoice, wholeNumber } from './guard/field.ts'
 import { comparisonFields } from './guard/lab-guard.ts'
 import { playStateGuard } from './guard/play-guard.ts'
 
@@ -28,7 +30,7 @@ export interface MyLab {
   readonly points: number
   /** It has versions that grade submissions. */
   readonly isHandedOut: boolean
-  /** Why those cannot be read; null if they can. */
+  /** Why one of those cannot be read; null if all can. */
   readonly versionProblem: CatalogueText | null
   /** Why its file cannot be opened; null if it can. */
   readonly problem: CatalogueText | null
@@ -60,6 +62,10 @@ export interface TrialRowView {
   readonly title: CatalogueText
   /** The value of a setting that it tries in place of the solution's. */
   readonly setting?: { readonly path: string; readonly value: SettingValue } | undefined
+  /** The offered fault that it tries in place of the solution's moves. */
+  readonly offer?: OfferedFault | undefined
+  /** It is the solution's own idea: the same fault on the same node, only timed otherwise. */
+  readonly isIntended?: boolean | undefined
   /** Null if the row is shown, but not judged. */
   readonly expects: 'pass' | 'fail' | null
   readonly passedCount: number
@@ -94,6 +100,10 @@ export interface RunTrial {
   readonly missedGoals: readonly number[]
   /** The seeds with which the solution passes and doing nothing fails. */
   readonly goodSeeds: readonly number[]
+  /** Those of them with which every shortcut fails too. */
+  readonly strictSeeds: readonly number[]
+  /** Null until the trial is done, and if no goal stops a shortcut. */
+  readonly stricter: StricterGoal | null
   /** The nodes' states in the solution's run. */
   readonly lanes: readonly { readonly node: NodeId; readonly spans: readonly NodeStateSpan[] }[]
 }
@@ -104,7 +114,9 @@ export interface BoardTrial {
   readonly start: Position
   /** The opening and the solution, up to the first move that is impossible. */
   readonly moves: readonly Move[]
-  readonly goals: readonly GoalCondition[]
+  readonly goals: readonly ReachedGoal[]
+  /** One of them that no blind play meets as well; null if none wins, or if there is none. */
+  readonly harder: GoalCondition | null
   /** The number of the solution's moves after which the goals hold; null if they never do. */
   readonly winCount: number | null
 }
@@ -150,7 +162,8 @@ export const labEditorChannels = {
   'editor.addPicture': channel(labId, ['extension', text(10, 1)], ['content', text(4_000_000)]).returns<
     OpenedLab['images']
   >(),
-  'editor.delete': channel(labId).returns<void>(),
+  /** Refuses a lab that has been handed out, unless the user has confirmed that its versions go too. */
+  'editor.delete': channel(labId, ['withVersions', v.optional(flag())]).returns<void>(),
   'editor.restore': channel(labId).returns<void>(),
   /** Why the lab would be invalid even if its missing texts and keys were there. Tasks are not tried. */
   'editor.problems': channel(editedLab).returns<readonly EditedLabProblem[]>(),

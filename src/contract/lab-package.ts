@@ -15,6 +15,8 @@ export interface HandoutState {
   readonly handedOut: readonly { readonly kind: HandoutKind; readonly madeAt: string }[]
   /** The lab has changed since it was last handed out or applied, so that grades still follow an earlier state. */
   readonly hasUnappliedEdits: boolean
+  /** Why one of its versions cannot be read; null if all can. */
+  readonly versionProblem: CatalogueText | null
 }
 
 /** `problems` are the reasons for a refusal. */

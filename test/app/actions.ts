@@ -13,6 +13,7 @@ import type { User } from './user.ts'
 export interface Asked {
   readonly screen?: string
   readonly lab?: string
+  readonly labEditor?: string
   readonly play?: string
   readonly report?: string
   readonly run?: string
@@ -129,6 +130,8 @@ export async function prepareActions(host: TestHost): Promise<Action[]> {
     '{:type :invoke, :process 0, :f :read, :value nil}\n{:type :ok, :process 0, :f :read, :value nil}'
   const endless = await host.request('experiments.link', { ...named('Endless'), durationSeconds: 600 })
 
+  const labEditor = await host.request('editor.create', 'en')
+
   async function reachPair(user: User): Promise<Gesture> {
     await user.open('app.runs')
     for (const id of [one, two]) await user.app.locator(`[data-run="${id}"]`).getByRole('checkbox').check()
@@ -145,6 +148,10 @@ export async function prepareActions(host: TestHost): Promise<Action[]> {
     action('a lab', inList('app.labs', '[data-lab=leader-dies]', ''), { lab: 'leader-dies' }),
     link('a link to a lab', { lab: 'two-proposers' }),
     action('a lab file', drop({ 'lab.json': readFileSync(labPath('graded')) }), { lab: 'graded' }),
+    action('a lab of my own', inList('app.labs', '[data-testid=my-labs] .list-button', ''), {
+      labEditor,
+      shows: '[data-testid=lab-editor]',
+    }),
     action('a run', inList('app.runs', '[data-run] .title', 'Saved one'), { run: one, tab: 'summary' }),
     action('a run in the palette', command(`run ${two}`, 'Saved two'), { run: two, tab: 'summary' }),
     action('a run file', drop({ 'three.faultline': runFile }), { title: 'Saved three', tab: 'summary' }),

@@ -16,8 +16,7 @@ async function taken(app: App, file: string) {
   const screens: string[] = []
   async function next(isLast = false): Promise<void> {
     await app.settle()
-    // The cluster's run has no part in a key, and its animation differs from time to time.
-    screens.push(...[...document.querySelectorAll('nav.bar, .lab > .text')].map(({ innerHTML }) => innerHTML))
+    screens.push(document.body.innerHTML)
     if (!isLast) await user.button('labs.next').click()
   }
   await app.host.request('settings.set', { layout: { labOptionSeed: 'same' } })
@@ -25,6 +24,7 @@ async function taken(app: App, file: string) {
   await app.dropFiles({ 'homework-3.faultlab': file })
   await option(app, 'red').click()
   await next()
+  await user.button('labs.homework.lock').click()
   await user.run()
   await user.runToEnd()
   await next()
@@ -41,21 +41,30 @@ async function taken(app: App, file: string) {
   await expect(app.getByTestId('lab-points')).toHaveText('0 of 13 points, 7 pending')
   const { md } = (await app.host.request('labs.reportDraft', 'homework', 'en', 'Ada')) as { md: string }
   const { dataFolder } = app.host
-  const stored = globSync(['lab*', 'lab*/**'], { cwd: dataFolder })
+  const stored = globSync('**', { cwd: dataFolder })
     .filter((path) => statSync(join(dataFolder, path)).isFile())
     .toSorted()
     .map((path) => `${path} ${readFileSync(join(dataFolder, path), 'utf8')}`)
+  expect(stored.join()).not.toMatch(/Secret/)
   const runId = /"task": ?"([^"]+)"/.exec(stored.join())![1]!
+  const { experiment, summary } = await app.host.request('runs.open', runId)
+  // A run's file has a snapshot whenever the computer had time for one, and the folder's key is drawn.
+  const contentOf = (file: string): string =>
+    file.startsWith('runs/')
+      ? JSON.stringify([experiment, summary.fingerprint])
+      : file.replace(/^(kept-states\.key).*/s, '$1')
   const steady = (text: string): string =>
     text
       .replaceAll(runId, 'RUN')
+      // The share of the messages that are drawn follows the computer's speed.
+      .replace(/showing 1 in \d+/, '')
       .replace(/"writes": ?\{[^}]*\}|\d{4}-\d\d-\d\d \d\d:\d\d|(reka|v)-[\w-]*\d+/g, '')
-  return { file, screens: screens.map(steady), stored: stored.map(steady), report: steady(md) }
+  return { file, screens: screens.map(steady), stored: stored.map(contentOf).map(steady), report: steady(md) }
 }
 
 test('A homework file, and the student’s screens, data folder and report, are the same whichever option or number is the key', async () => {
   const results = []
-  for (const key of [0, 1]) {
+  for (const key of [0, 1, 2]) {
     const [teacher, student] = [scratchFolder(), new TestHost()]
     try {
       storeLab(teacher, homeworkLab(key))
@@ -65,28 +74,56 @@ test('A homework file, and the student’s screens, data folder and report, are 
       await student.close()
     }
   }
-  expect(results[0]!.screens).toHaveLength(12)
+  expect(results[0]!.screens).toHaveLength(6)
   expect(results[0]!.report).toMatch(/Which one\?[\s\S]*red/)
   expect(JSON.stringify(results[0])).not.toMatch(/Secret/)
-  expect(results[1]).toEqual(results[0])
+  for (const result of results.slice(1)) expect(result).toEqual(results[0])
 })
 
-test('A prediction of homework can be changed until its run starts', async ({ app }) => {
+test('A prediction of homework can be changed until it is locked, and no later step shows before that', async ({
+  app,
+}) => {
   const user = new User(app)
   storeLab(app.host.dataFolder, homeworkLab())
   const file = await untriedHandout(app.host.dataFolder)
   await app.dropFiles({ 'homework-3.faultlab': file.content })
-  const back = () => app.locator('[data-step=prediction]').click()
+  const steps = app.locator('[data-step]')
   await option(app, 'red').click()
-  await user.button('labs.next').click()
-  await back()
+  for (const index of [1, 6]) {
+    await steps.nth(index).click()
+    await expect(user.button('labs.homework.lock')).toBeVisible()
+    expect(document.body.innerHTML).not.toMatch(/Choose the size|Why\?|data-testid="goals"/)
+  }
+  await steps.first().click()
   await option(app, 'green').click()
   await expect(option(app, 'green')).toHaveAttribute('aria-checked', 'true')
   await user.button('labs.next').click()
-  await user.run()
-  await back()
+  await user.button('labs.homework.lock').click()
+  await expect(app.getByText(task.text.en)).toBeVisible()
+  await steps.first().click()
   await expect(app.getByText(t('labs.homework.locked'))).toBeVisible()
   await expect(option(app, 'red')).toHaveAttribute('aria-disabled', 'true')
+})
+
+test.for([
+  ['homework', 0],
+  ['practice', 1],
+] as const)('In %s, %i nodes have a Crash button of their own', async ([kind, count], { app }) => {
+  const { free: _, ...fields } = task
+  const experiment = { ...task.experiment, nodes: 3, durationSeconds: 60, faults: [] }
+  const crashing = { ...fields, experiment, solution: { faults: task.experiment.faults, finishAtMs: 2_000 } }
+  storeLab(app.host.dataFolder, { ...homeworkLab(), steps: [crashing as never] })
+  await app.dropFiles({ 'lab.faultlab': (await untriedHandout(app.host.dataFolder, kind)).content })
+  await new User(app).run()
+  await app.until(() => expect(app.locator('[data-look=leader]').count()).toBe(1))
+  await expect(app.locator('.action.shown')).toHaveCount(count)
+})
+
+test('Opened homework is listed before the built-in labs, without a number', async ({ app }) => {
+  storeLab(app.host.dataFolder, homeworkLab())
+  await app.dropFiles({ 'lab.faultlab': (await untriedHandout(app.host.dataFolder)).content })
+  await app.goto('#screen=labs')
+  await expect(app.locator('[data-lab]').first()).toHaveText('Homework 3')
 })
 
 test('Hand out names a step that does not work, saves homework, and then offers to apply an edit', async ({

@@ -204,3 +204,42 @@ test('A lab that was handed out is deleted only after a question, and a damaged 
   await user.button('myLabs.deleteAnyway').click()
   await expect(app.getByTestId('my-labs')).toHaveCount(0)
 })
+
+test('A shortcut gets a repair, and Hand out repeats the warning until that is made', async ({ app }) => {
+  const faults = [{ kind: 'crash', target: 'leader', atMs: 1_000 }]
+  await addRun(app, { durationSeconds: 3, faults })
+  const [user, trial] = [new User(app), app.getByTestId('trial')]
+  await app.getByLabel(t('labEditor.perStudent')).click()
+  await user.button('labEditor.allGoals').click()
+  await app.locator('[data-goal=leaderChanges] input').click()
+  await expect(trial).toHaveAttribute('aria-busy', 'false')
+  const warnings = async (count: number): Promise<void> => {
+    await user.button('handout.button').click()
+    await expect(app.getByTestId('shortcuts')).toHaveCount(count)
+    await user.button('handout.close', app.getByTestId('hand-out')).click()
+  }
+  await warnings(1)
+  await user.button('labEditor.remedyButton.offerLess').click()
+  await expect(trial).toHaveAttribute('aria-busy', 'false')
+  await expect(trial).toHaveAttribute('data-state', 'yes')
+  await warnings(0)
+})
+
+test('A goal that only the author’s own run has met is named as that, and no other goal is suggested', async ({
+  app,
+}) => {
+  await addRun(app, { durationSeconds: 3, faults: [{ kind: 'crash', target: 'leader', atMs: 1_000 }] })
+  await expect(app.getByTestId('trial')).toBeVisible()
+  const [{ id }] = (await app.host.request('editor.list')) as [{ id: string }]
+  const lab = await stored(app, id)
+  const step = { ...lab.steps[0]!, perStudent: false, recorded: { staleReads: 7 } }
+  await app.host.request('editor.save', lab, { ...lab, steps: [step] })
+  await app.reload()
+  const goal = app.locator('[data-goal=staleReads]')
+  await expect(goal.locator('td').nth(1)).toHaveText('7')
+  await expect(goal.locator('td').nth(2)).toHaveText('0')
+  await goal.locator('input').click()
+  await expect(app.getByTestId('trial')).toHaveAttribute('aria-busy', 'false')
+  await expect(app.getByTestId('unrepeated')).toContainText(t('labEditor.unrepeated.wayOut'))
+  await expect(app.locator('[data-remedy]')).toHaveCount(0)
+})

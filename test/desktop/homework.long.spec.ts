@@ -60,6 +60,7 @@ test('Homework is handed out, opened as by a double click, solved, submitted and
     await option('red').click()
     await expect(app.getByText(t('labs.homework.predicted'))).toBeVisible()
     await next()
+    await bench.button('labs.homework.lock').click()
     await app.getByLabel(t('editor.nodes'), { exact: true }).fill('3')
     await app.keyboard.press('Tab')
     await bench.runStep()

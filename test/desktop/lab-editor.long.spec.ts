@@ -29,6 +29,11 @@ const isolation = { kind: 'partition', shape: 'isolate', target: 'leader', clien
 /** A trial is a hundred simulations, so only the test's own time limits it. */
 const untilTried = { timeout: 0 }
 
+/** To look at the screens, run the test with `--update-snapshots all`. */
+async function saveScreen(app: Page, name: string): Promise<void> {
+  if (test.info().config.updateSnapshots === 'all') await app.screenshot({ path: test.info().outputPath(`${name}.png`) })
+}
+
 async function primaryOf(bench: Workbench): Promise<string> {
   return (await bench.nodesWithStatus('primary').getAttribute('data-node'))!
 }
@@ -96,7 +101,7 @@ class Teacher {
   }
 
   async look(name: string): Promise<void> {
-    await this.app.screenshot({ path: test.info().outputPath(`${name}.png`) })
+    await saveScreen(this.app, name)
     expect.soft(await axeViolations(this.app), name).toEqual([])
   }
 }
@@ -107,7 +112,7 @@ test('A teacher makes a homework by solving its tasks once', async ({
   home,
   program,
 }) => {
-  test.setTimeout(6 * test.info().timeout)
+  test.setTimeout(2 * test.info().timeout)
   const { app, quit } = await openWindow()
   await new Camera(app, desktop, 'en').frame(768, 1366)
   const teacher = new Teacher(app)
@@ -261,7 +266,7 @@ test('A teacher makes a homework by solving its tasks once', async ({
     await grader.locator('[data-cell]').nth(index).click()
     await grader.getByTestId('points').fill('3')
     await grader.getByTestId('points').press('Enter')
-    await grader.screenshot({ path: test.info().outputPath(`graded-${index + 1}.png`) })
+    await saveScreen(grader, `graded-${index + 1}`)
     await grader.evaluate(() => void (location.hash = '#screen=labs'))
     await new Workbench(grader).choose('labs.forTeachers', 'labs.grade')
   }
@@ -338,7 +343,7 @@ test('A picture of 20 MB is pasted, the line is dragged, and a comparison and a 
 /** Answers the seven steps, and clicks the button that saves the submission. */
 async function solve(app: Page, puzzleMoves: readonly string[]): Promise<void> {
   const bench = new Workbench(app)
-  const look = (name: string) => app.screenshot({ path: test.info().outputPath(`student-${name}.png`) })
+  const look = (name: string) => saveScreen(app, `student-${name}`)
   const goTo = (number: number) =>
     app
       .locator('[data-step]')
@@ -350,6 +355,8 @@ async function solve(app: Page, puzzleMoves: readonly string[]): Promise<void> {
   }
   await app.locator('[data-option]').filter({ hasText: 'Not if' }).click()
   await goTo(2)
+  await look('lock')
+  await bench.button('labs.homework.lock').click()
   await bench.enterStudentName()
   await bench.runStep()
   await bench.runFor(1)
@@ -363,6 +370,7 @@ async function solve(app: Page, puzzleMoves: readonly string[]): Promise<void> {
   await goTo(4)
   await app.getByLabel(t('primary-backup.config.mode'), { exact: true }).selectOption('semi-synchronous')
   await bench.runStep()
+  await bench.runToEnd()
   await expect(app.getByTestId('lab-result')).toHaveAttribute('data-passed', 'true')
   await look('4')
   await goTo(5)

@@ -295,3 +295,25 @@ test('The web edition hands out a teacher’s copy of several megabytes, and sho
   await expect(bench.button('labs.homework.save')).toBeVisible()
   await expect(app.getByRole('img', { name: 'A square' }).last()).toHaveJSProperty('naturalWidth', 9)
 })
+
+test('The web edition makes a task of a run, tries it, and hands it out', async ({ app }) => {
+  const bench = new Workbench(app)
+  const faults = [{ kind: 'crash', target: 'leader', atMs: 1_000 }]
+  const file = { name: 'Run', protocol: 'raft', nodes: 3, durationSeconds: 3, workload: { ratePerSecond: 2 }, faults }
+  const experiment = await request(app, 'experiments.parse', JSON.stringify({ ...file, driver: 'simulated' }))
+  const id = await request(app, 'runs.simulate', experiment, null)
+  await app.evaluate((hash) => void (location.hash = hash), `#run=${id}`)
+  await expect(bench.phase).toHaveAttribute('data-bench-run', id)
+  await bench.choose('runs.export', 'myLabs.add')
+  await app.getByTestId('step-form').locator('textarea').first().fill('Cause an election.')
+  await app.getByLabel(t('labEditor.perStudent')).click()
+  await bench.button('labEditor.allGoals').click()
+  await app.locator('[data-goal=leaderChanges]').getByRole('checkbox').click()
+  await expect(app.getByTestId('trial')).toHaveAttribute('data-state', 'yes')
+  await bench.button('handout.button').click()
+  const saved = app.waitForEvent('download')
+  await bench.button('handout.save').click()
+  const handout = readFileSync(await (await saved).path(), 'utf8')
+  expect(handout).toMatch(/Cause an election.*leaderChanges/)
+  expect(handout).not.toMatch(/solution/)
+})

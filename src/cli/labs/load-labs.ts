@@ -2,7 +2,7 @@ import { join, resolve } from 'node:path'
 import type { StoredTeacherPoints } from '../../contract/lab.ts'
 import { UserError } from '../../contract/user-error.ts'
 import type { Language } from '../../core/text/language.ts'
-import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
+import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { isFolder, pathExists, listFolder } from '../../platform/node/files.ts'
 import { defaultDataFolder } from '../../platform/node/folders.ts'
 import { earlierRevisions } from '../../host/labs/files/lab-revisions.ts'
@@ -29,11 +29,15 @@ export function loadLabRevisions(terminal: Terminal, language: Language, given?:
   const dataFolder = defaultDataFolder()
   const isPackage = given !== undefined && pathExists(given) && !isFolder(given)
   const files = given === undefined || isPackage ? [] : labFilesIn(given)
+  const report = (problem: CatalogueText): void =>
+    warn(terminal, textFor('myLabs.damagedVersion', { problem }), language)
   // An invalid lab is an error here, because the user asked for it explicitly.
-  const handedOut = isPackage ? packagedRevisions(given) : files.flatMap(handedOutRevisions)
+  const handedOut = isPackage
+    ? packagedRevisions(given)
+    : files.flatMap((path) => handedOutRevisions(path, report))
   const folderLabs = files.map((path) => readLab(path))
   const copies = new TeacherCopies(dataFolder)
-  for (const problem of copies.problems.values()) warn(terminal, problem, language)
+  for (const problem of copies.problems.values()) report(problem)
   const own = copies.revisions.filter(({ id }) => ![...handedOut, ...folderLabs].some((lab) => lab.id === id))
   const installed = [...folderLabs, ...loadLabs(terminal, language), ...earlierRevisions(dataFolder, files)]
   return withTeacherCopies([...handedOut, ...own], installed)
@@ -49,10 +53,12 @@ function packagedRevisions(path: string): Labs {
 }
 
 /** A folder that is named grades with its lab.json as it is now. Empty if that has never been handed out. */
-function handedOutRevisions(path: string): Labs {
+function handedOutRevisions(path: string, report: (problem: CatalogueText) => void): Labs {
   const folder = join(path, '..')
   if (versionPathsIn(folder).length === 0) return []
   const copy = readTeacherCopy(folder)
+  if (copy.versions.length === 0) throw new UserError(copy.problems[0]!)
+  copy.problems.forEach(report)
   const now = nextVersion(
     copy,
     copy.versions.at(-1)!,

@@ -202,6 +202,7 @@ const task = record({
     ),
   ),
   solution: v.exactOptional(solution),
+  recorded: v.exactOptional(mapOf(v.nullable(v.union([v.number(), text(20)])))),
 })
 export type TaskSpec = v.InferOutput<typeof task>
 

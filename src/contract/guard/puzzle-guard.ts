@@ -72,7 +72,7 @@ export function puzzleFields<L extends v.GenericSchema>(localised: L) {
         min: v.optional(count, 1),
         max: v.exactOptional(count),
       }),
-      record({ kind: v.literal('stored'), label, node: name, key: name, value: json }),
+      record({ kind: v.literal('stored'), label, node: name, key: name, value: v.exactOptional(json) }),
       record({ kind: v.literal('fact'), label, fact: name, where: v.exactOptional(mapOf(json)) }),
       record({ kind: v.literal('log'), label, node: name, terms: list(wholeNumber(0, 1e9), 1_000) }),
       record({ kind: v.literal('same-logs'), label }),
@@ -110,5 +110,6 @@ export function puzzleFields<L extends v.GenericSchema>(localised: L) {
     randomMoves: v.optional(wholeNumber(0, 10), 0),
     spareMoves: v.optional(wholeNumber(0, 100), 2),
     solution: movesGuard,
+    laterMoves: v.exactOptional(movesGuard),
   }
 }

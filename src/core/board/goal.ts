@@ -62,7 +62,9 @@ export function holds(condition: GoalCondition, play: PuzzlePlay): boolean {
     }
     case 'stored': {
       const { view = null } = play.position.nodes.find(({ node }) => node === condition.node) ?? {}
-      return view !== null && hasFields(view.store, { [condition.key]: condition.value })
+      const { key, value } = condition
+      if (view === null) return false
+      return value === undefined ? Object.hasOwn(view.store, key) : hasFields(view.store, { [key]: value })
     }
     case 'fact':
       return play.position.facts.some(

@@ -1,4 +1,4 @@
-/** The rules of homework: the teacher marks all answers, the last one counts, and a prediction locks when its run starts. */
+/** The rules of homework: the teacher marks all answers, the last one counts, and a prediction locks before anything can give it away. */
 import { figureKey } from './checks/observation.ts'
 import { illustrationOf } from './display/illustration.ts'
 import { isPrediction } from './grading/answers.ts'
@@ -14,6 +14,19 @@ export function predictionsTestedBy({ steps }: Pick<Lab, 'steps'>, id: string): 
     const shown = steps.slice(index + 1).filter(showsOutcome)
     return (shown.find((later) => later.id === about) ?? shown[0])?.id === id
   })
+}
+
+/**
+ * The index of the last step that a student can read while she may still change a prediction. Any later text or goal could
+ * give it away. Predictions that follow each other lock together.
+ */
+export function lastStepBeforeLock({
+  steps,
+  lockedPredictions,
+}: Pick<Lab, 'steps' | 'lockedPredictions'>): number {
+  const open = steps.findIndex((step) => isPrediction(step) && lockedPredictions?.includes(step.id) === false)
+  const next = open === -1 ? -1 : steps.findIndex((step, index) => index > open && !isPrediction(step))
+  return (next === -1 ? steps.length : next) - 1
 }
 
 function showsOutcome(step: LabStep): boolean {

@@ -70,7 +70,7 @@ export interface Lab {
    * `keyed`: the same steps with their keys, and with the hash of the sealed lab.
    */
   readonly homework?: 'sealed' | 'keyed'
-  /** On a student's screen: the predictions of homework whose run has started. */
+  /** On a student's screen: the predictions of homework that can no longer be changed. */
   readonly lockedPredictions?: readonly string[]
   /** Present only on a lab that has been personalized. */
   readonly drawnFor?: DrawnFor

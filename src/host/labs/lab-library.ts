@@ -28,6 +28,8 @@ import { beginningOf, type Beginning } from './on-call/beginning.ts'
 import type { LibraryCalls } from '../run-store/library-calls.ts'
 import type { LibraryFolders, RunLibrary } from '../run-store/run-library.ts'
 import type { Caller } from '../../platform/worker-call.ts'
+import type { SolvedRun } from '../../core/lab/editing/timed-moves.ts'
+import { labRun } from '../run-store/lab-run.ts'
 import type { EditedLabProblem } from '../../contract/lab-editor.ts'
 
 /** The thread that reads saved runs and grades them. */
@@ -93,8 +95,22 @@ export function labLibraryCalls(
       return reportDraft(name, report, language)
     },
 
-    async handoutProblems(path: string): Promise<readonly EditedLabProblem[]> {
-      return (await import('./handout/handout-problems.ts')).handoutProblems(path)
+    async handoutProblems(path: string, working: readonly string[]): Promise<readonly EditedLabProblem[]> {
+      return (await import('./handout/handout-problems.ts')).handoutProblems(path, working)
+    },
+
+    /** A run that is to become a task. Refuses one that cannot, with the reason. */
+    async solvedRun(id: string): Promise<SolvedRun> {
+      const { solvedRunOf } = await import('../../core/lab/editing/timed-moves.ts')
+      const { runRefusal } = await import('../../core/lab/editing/run-task.ts')
+      const refusal = runRefusal(runs.open(id).experiment)
+      if (refusal !== null) throw new UserError(refusal)
+      const file = openRunFile(runs.pathOf(id), 'trusting')
+      try {
+        return solvedRunOf(labRun(file))
+      } finally {
+        file.close()
+      }
     },
 
     /** Stops every `grade` and `labReport` in progress, and the run library's own work. */

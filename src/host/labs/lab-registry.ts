@@ -12,6 +12,7 @@ import { archiveTeacherLab, earlierRevisions, isGradedAsCurrent } from './files/
 import {
   findLab,
   installLab,
+  isShipped,
   readShippedLab,
   readTeacherLabs,
   stepOf,
@@ -149,7 +150,7 @@ export class LabRegistry {
     return withTeacherCopies(this.#copies.revisions, [...this.current, ...earlierRevisions(this.#dataFolder)])
   }
 
-  /** Why one of the user's labs cannot grade, by its id. */
+  /** Why a version of one of the user's labs cannot grade, by the lab's id. */
   get copyProblems(): ReadonlyMap<string, CatalogueText> {
     return this.#copies.problems
   }
@@ -190,6 +191,11 @@ export class LabRegistry {
 
   /** The lab for the current student, in the revision that they have begun, or else in the current one. */
   find(id: string): Lab {
+    // A sync tool may have brought a corrected handout, and work on the former one would undo that.
+    if (!isShipped(id)) {
+      this.refresh()
+      this.#progress.refresh()
+    }
     const lab = this.#inUse(findLab(this.#outlines, id).id)
     this.#opened.add(lab.id)
     return this.#forStudent(lab)
@@ -244,6 +250,7 @@ export class LabRegistry {
   /** The student moves on to the handout at once. `redone` are the numbers of the steps whose work she cannot keep. */
   installHandout(text: string, files: LabFolder): { readonly lab: Lab; readonly redone: readonly number[] } {
     this.refresh()
+    this.#progress.refresh()
     const installed = installLab(text, this.#dataFolder, files)
     const revision = this.#progress.revisionOf(installed.id)
     this.#load()

@@ -69,7 +69,8 @@ export type GoalCondition = { readonly label: LocalizedText } & (
       readonly min: number
       readonly max?: number
     }
-  | { readonly kind: 'stored'; readonly node: NodeId; readonly key: string; readonly value: Json }
+  /** Without a `value`, the node has any. */
+  | { readonly kind: 'stored'; readonly node: NodeId; readonly key: string; readonly value?: Json }
   /** The board states this fact, such as `chosen` or `committed`, with these values. */
   | { readonly kind: 'fact'; readonly fact: string; readonly where?: { readonly [name: string]: Json } }
   /** The entries in the node's log have these terms. */

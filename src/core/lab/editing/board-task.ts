@@ -2,7 +2,7 @@
 import type { Budget, BudgetedMove } from '../board/board.ts'
 import { budgetedMoves } from '../board/board.ts'
 import type { GoalCondition } from '../board/puzzle.ts'
-import type { EditedStep, EditedText } from './edited-lab.ts'
+import { withMembers, type EditedStep, type EditedText } from './edited-lab.ts'
 
 export type EditedGoal = GoalCondition extends infer C
   ? C extends GoalCondition
@@ -13,11 +13,20 @@ export type EditedGoal = GoalCondition extends infer C
 export interface BoardStep extends EditedStep {
   readonly opening?: readonly string[]
   readonly solution?: readonly string[]
+  /** The author's moves after her win, which another goal may need. */
+  readonly laterMoves?: readonly string[]
   readonly budget?: Budget
   readonly goal: readonly EditedGoal[]
   readonly hints?: readonly EditedText[]
   readonly why?: EditedText
   readonly spareMoves?: number
+}
+
+/** A condition that the author's moves make true. */
+export interface ReachedGoal {
+  readonly condition: GoalCondition
+  /** The numbers of her moves after which it holds. */
+  readonly counts: readonly number[]
 }
 
 export const budgetMax = 20
@@ -43,8 +52,23 @@ export function withOpening<S extends Pick<BoardStep, 'opening' | 'solution' | '
   return { ...step, opening: moves.slice(0, count), solution: own, budget: Object.fromEntries(counts) }
 }
 
+/** A student's play ends as soon as it wins, so the solution ends where all these goals first hold. */
+export function endingAtWin<S extends Pick<BoardStep, 'opening' | 'solution' | 'laterMoves' | 'budget'>>(
+  step: S,
+  goals: readonly Pick<ReachedGoal, 'counts'>[],
+): S {
+  const moves = [...(step.solution ?? []), ...(step.laterMoves ?? [])]
+  const count =
+    goals[0]?.counts.find((one) => goals.every(({ counts }) => counts.includes(one))) ?? moves.length
+  const laterMoves = count < moves.length ? moves.slice(count) : undefined
+  return withOpening(
+    withMembers<S>(step, { solution: moves.slice(0, count), laterMoves } as unknown as S),
+    step.opening?.length ?? 0,
+  )
+}
+
 /** Equal for two conditions that differ only in their labels and counts. */
-export function conditionKey(condition: EditedGoal): string {
+export function conditionKey(condition: EditedGoal | GoalCondition): string {
   const { label: _label, min: _min, ...subject } = { min: 0, ...condition }
   return JSON.stringify(Object.entries(subject).sort(([a], [b]) => (a < b ? -1 : 1)))
 }

@@ -3,6 +3,7 @@ import { selectedIn } from '../grading/answers.ts'
 import {
   formOf,
   isBlank,
+  isTask,
   mainTextKey,
   withMembers,
   type EditedLab,
@@ -26,7 +27,7 @@ export function gapsOf(step: EditedStep): Gap[] {
     key: form === 'choice' && keyOf(step).length === 0,
     number: form === 'number' && step.correct === undefined,
     setting: form === 'run' && lacksSetting(step as RunStep),
-    goal: (form === 'run' || form === 'board') && (step.checks ?? step.goal ?? []).length === 0,
+    goal: isTask(step) && (step as RunStep).watched !== true && (step.checks ?? step.goal ?? []).length === 0,
   }
   return (Object.keys(lacks) as Gap[]).filter((gap) => lacks[gap])
 }

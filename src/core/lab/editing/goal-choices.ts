@@ -2,7 +2,7 @@
 import type { Experiment } from '../../experiment/experiment.ts'
 import { labMetrics, type LabMeasure } from '../../measure/metric-keys.ts'
 import { metrics } from '../../measure/metrics.ts'
-import type { Bounds } from '../lab.ts'
+import type { Bounds, LabCheck } from '../lab.ts'
 import { measureReading } from '../run/quantity.ts'
 import { collectRunData, type LabRun } from '../run/run-data.ts'
 import { applicableChecks } from '../validation/lab-problem.ts'
@@ -13,13 +13,18 @@ import {
   desirable,
   goalKey,
   goalMeasures,
+  meets,
+  numberOf,
   type GoalChoice,
   type GoalValue,
   type GoalValues,
   type PlainGoal,
+  type StricterGoal,
 } from './goals.ts'
 
 export interface TriedValues {
+  /** Of the author's own run, if it differs from its repeat. */
+  readonly recorded?: GoalValues | undefined
   /** Both in the order of the seeds. */
   readonly solution: readonly GoalValues[]
   readonly nothing: readonly GoalValues[]
@@ -67,7 +72,22 @@ export function goalChoices(experiment: Experiment, hasMoves: boolean, tried: Tr
       (!(hasMoves && isRelativeGoal(goal)) &&
         unmeasurableReason(labMetrics[goal.measure], experiment) === null),
   )
-  const plain = subjects.flatMap((subject) => choiceOf(subject, tried) ?? [])
+  const { recorded, solution, nothing } = tried
+  const lost = recorded && solution[0] ? differingAnomalies(recorded, solution[0]) : []
+  const plain = subjects.flatMap((subject): GoalChoice | [] => {
+    const key = goalKey(subject)!
+    const repeated = choiceOf(subject, tried)
+    if (repeated === null) return []
+    // The author means what her own run has shown.
+    const hers = lost.includes(key)
+      ? choiceOf(subject, { ...tried, solution: [recorded!], passing: [] })
+      : null
+    const choice = { ...(hers ?? repeated), own: repeated.own, recorded: recorded?.[key] }
+    if (hers !== null) return { ...choice, isReliable: false }
+    // A run that is only watched is there to show its anomaly.
+    const isShown = nothing.length === 0 && isAnomaly(subject) && (numberOf(choice.own) ?? 0) > 0
+    return isShown ? { ...choice, goal: { ...subject, min: 1 } as PlainGoal } : choice
+  })
   // What settings cost in return for an improvement is to be limited, and not asked for.
   const hasCosts = !hasMoves && plain.some(({ goal, isChanged }) => isChanged && !asksForHarm(goal))
   const isCost = ({ goal }: GoalChoice): boolean => hasCosts && goal.kind === 'measure' && asksForHarm(goal)
@@ -85,14 +105,54 @@ export function goalChoices(experiment: Experiment, hasMoves: boolean, tried: Tr
   return plain.sort((a, b) => rank(a) - rank(b)).map((choice) => (isCost(choice) ? limited(choice) : choice))
 }
 
-function meets(goal: PlainGoal, value: GoalValue): boolean {
-  if (goal.kind === 'verdict') return value === goal.answer
-  const number = numberOf(value)
-  return number !== null && number >= (goal.min ?? -Infinity) && number <= (goal.max ?? Infinity)
+/** The anomalies and violations that only one of the two runs has, by `goalKey`. */
+export function differingAnomalies(first: GoalValues, second: GoalValues): string[] {
+  const isAnomalyKey = (key: string): boolean =>
+    key.startsWith('verdict ') || isAnomaly({ kind: 'measure', measure: key as LabMeasure })
+  const has = (value: GoalValue = null): boolean => value === 'illegal' || (numberOf(value) ?? 0) > 0
+  return Object.keys(first).filter((key) => isAnomalyKey(key) && has(first[key]) !== has(second[key]))
 }
 
-function numberOf(value: GoalValue): number | null {
-  return value === 'unended' ? Infinity : typeof value === 'number' ? value : null
+/** A row of a trial that mostly passes, although it is not the solution. */
+export interface Shortcut {
+  readonly count: number
+  /** Of its runs that pass. */
+  readonly passing: readonly GoalValues[]
+}
+
+/** The goal that stops the most shortcuts. It is about a figure that students know, or one that is a goal already. */
+export function goalAgainst(
+  shortcuts: readonly Shortcut[],
+  checks: readonly LabCheck[],
+  choices: readonly GoalChoice[],
+  { solution, passing }: TriedValues,
+): StricterGoal | null {
+  const candidates = choices.flatMap(({ goal: offered }) => {
+    const key = goalKey(offered)!
+    const own = checks.find((check) => goalKey(check) === key) as PlainGoal | undefined
+    if (own === undefined && !isAnomaly(offered) && !usual.includes(key as LabMeasure)) return []
+    const subject: PlainGoal =
+      offered.kind === 'verdict' ? offered : { kind: 'measure', measure: offered.measure }
+    return shortcuts.flatMap((shortcut) => {
+      const { goal } = choiceOf(subject, { solution, passing, nothing: shortcut.passing, failing: [] })!
+      const isMetBy = (values: GoalValues): boolean => meets(goal, values[key] ?? null)
+      // A goal must neither turn one of the author's around, nor ask for harm that she has not asked for.
+      const isFitting = asksForHarm(goal) === asksForHarm(own ?? offered)
+      const isTighter = own === undefined || isWithin(goal, own)
+      if (!isFitting || !isTighter || ![...solution, ...passing].every(isMetBy)) return []
+      const stopped = shortcuts.filter((one) => 2 * one.passing.filter(isMetBy).length < one.count)
+      return { goal, stoppedCount: stopped.length, isOwn: own !== undefined }
+    })
+  })
+  const [best] = candidates.sort(
+    (a, b) => b.stoppedCount - a.stoppedCount || Number(b.isOwn) - Number(a.isOwn),
+  )
+  return best?.stoppedCount ? { goal: best.goal, stoppedCount: best.stoppedCount } : null
+}
+
+function isWithin(goal: PlainGoal, other: PlainGoal): boolean {
+  if (goal.kind === 'verdict' || other.kind === 'verdict') return false
+  return (goal.min ?? 0) >= (other.min ?? 0) && (goal.max ?? Infinity) <= (other.max ?? Infinity)
 }
 
 function choiceOf(subject: PlainGoal, tried: TriedValues): GoalChoice | null {
@@ -152,16 +212,18 @@ function boundsFor(
     if (high >= low || fail.length === 0)
       return { min: roundWithin(0.9 * Math.min(...pass, 1e9), Math.min(...pass, 1e9), isWhole) }
     if (isWhole && high === 0) return { min: 1 }
-    const gap = Math.min(low - high, 1e9)
-    return { min: roundWithin(high + 0.4 * gap, high + (isWhole && gap < 10 ? 1 : 0.9) * gap, isWhole) }
+    const gap = Math.min(low - high, desirable.includes(measure) ? 0.3 * low : 1e9)
+    const top = Math.min(low, high + 1e9)
+    return { min: roundWithin(top - 0.6 * gap, top - (isWhole && gap < 10 ? 0 : 0.1) * gap, isWhole) }
   }
   const low = Math.min(...fail)
   const high = Math.min(1e9, Math.max(own, ...pass.filter((value) => value < low)))
   const all = Math.min(1e9, Math.max(...pass))
   if (high >= low || low === Infinity)
     return { max: roundWithin(isWhole ? all : 1.05 * all, 1.3 * all, isWhole) }
-  const gap = low - high
-  if (isWhole && (high === 0 || gap < 10)) return { max: high }
+  if (isWhole && (high === 0 || low - high < 10)) return { max: high }
+  // A limit far from the solution's figure would let half-hearted ones pass.
+  const gap = Math.min(low - high, high || (low - high) / 5)
   return { max: roundWithin(high + 0.1 * gap, high + 0.6 * gap, isWhole) }
 }
 

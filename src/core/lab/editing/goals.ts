@@ -13,8 +13,10 @@ export type GoalValues = { readonly [key: string]: GoalValue }
 export type PlainGoal = Extract<LabCheck, { readonly kind: 'measure' | 'verdict' }>
 
 export interface GoalChoice {
-  /** The solution meets it with the author's own seed. */
+  /** The solution meets it with the author's own seed, unless only her recorded run has the anomaly. */
   readonly goal: PlainGoal
+  /** In the author's own run, if that differs from its repeat. */
+  readonly recorded?: GoalValue | undefined
   /** With the author's own seed. */
   readonly own: GoalValue
   readonly without: GoalValue
@@ -22,6 +24,13 @@ export interface GoalChoice {
   readonly isChanged: boolean
   /** Every run that must pass meets it, and none that must fail. */
   readonly isReliable: boolean
+}
+
+/** A further goal, or one of the author's with a tighter limit, that the solution always meets. */
+export interface StricterGoal {
+  readonly goal: PlainGoal
+  /** The number of shortcuts that then mostly fail. */
+  readonly stoppedCount: number
 }
 
 /** Of these, more is better. */
@@ -48,6 +57,38 @@ export function goalKey(check: LabCheck): string | null {
   if (check.kind !== 'measure' || (check.during ?? 'run') !== 'run') return null
   const measure = metrics[labMetrics[check.measure]].labKey as LabMeasure
   return goalMeasures.includes(measure) ? measure : null
+}
+
+export function meets(goal: PlainGoal, value: GoalValue): boolean {
+  if (goal.kind === 'verdict') return value === goal.answer
+  const number = numberOf(value)
+  return number !== null && number >= (goal.min ?? -Infinity) && number <= (goal.max ?? Infinity)
+}
+
+export function numberOf(value: GoalValue): number | null {
+  return value === 'unended' ? Infinity : typeof value === 'number' ? value : null
+}
+
+/** The goals that the author's recorded run meets and its repeat misses, or the reverse. */
+export function unrepeatedGoals(
+  checks: readonly LabCheck[],
+  choices: readonly GoalChoice[],
+): (GoalChoice & { readonly recorded: GoalValue })[] {
+  return choices.flatMap(({ recorded, ...choice }) => {
+    const ticked = checks.find((check) => goalKey(check) === goalKey(choice.goal)) as PlainGoal | undefined
+    if (ticked === undefined || recorded === undefined) return []
+    return meets(ticked, recorded) === meets(ticked, choice.own) ? [] : { ...choice, goal: ticked, recorded }
+  })
+}
+
+/** Whether a student who guesses would mostly pass with this row of a trial, and not by the author's own idea. */
+export function isShortcut(row: {
+  readonly expects: string | null
+  readonly isIntended?: boolean | undefined
+  readonly passedCount: number
+  readonly count: number
+}): boolean {
+  return row.expects === null && row.isIntended !== true && 2 * row.passedCount >= row.count
 }
 
 export function isTimeGoal(check: LabCheck): boolean {

@@ -17,6 +17,7 @@ import type { LabCheck } from '../lab.ts'
 import { offerableFaults, offerableInterventions } from '../../fault/offerable-moves.ts'
 import { noMoves, offerFor, offerOf, type AddedMoves, type StepMoves } from '../rules/offered-moves.ts'
 import { withMembers, type EditedStep, type EditedText } from './edited-lab.ts'
+import type { GoalValues } from './goals.ts'
 
 /** Its name and notes could give the solution away. */
 export type TaskExperiment = Omit<Experiment, 'name' | 'notes'>
@@ -39,6 +40,8 @@ export interface RunStep extends EditedStep {
   readonly perStudent?: boolean
   readonly seeds?: readonly number[]
   readonly solution?: TaskSolution
+  /** The figures of the author's own run, if the simulator's repeat of it has others. */
+  readonly recorded?: GoalValues
   readonly against?: string
   readonly shows?: { readonly moment?: unknown }
   readonly wrongAttempts?: unknown
@@ -135,7 +138,9 @@ export function withLine(step: RunStep, fromMs: number, toMs: number): RunStep |
 export function withMode(step: RunStep, mode: TaskMode): RunStep | null {
   const own = (step.free ?? []).reduce(withoutSetting, step)
   const [moves, endMs] = [movesOf(own), endMsOf(own)]
-  if (mode !== 'moves') return asScheduled(own, moves, endMs, mode)
+  // The goals of a task would tell those who only watch what will happen.
+  if (mode === 'watched') return changed(asScheduled(own, moves, endMs, mode), { checks: [] })
+  if (mode === 'settings') return asScheduled(own, moves, endMs, mode)
   const solved = withLineAt(moves, Infinity, 0)
   return solved.some(isSolved) ? asMovesTask(own, solved, endMs) : null
 }

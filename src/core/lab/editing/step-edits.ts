@@ -31,6 +31,31 @@ export function withStepAt(lab: EditedLab, step: EditedStep, index: number): Edi
   return { ...lab, steps: lab.steps.filter(({ id }) => id !== step.id).toSpliced(index, 0, step) }
 }
 
+/** Adds the step after the `open` one. A prediction goes before it if that is a run or a board, whose outcome it is about. */
+export function withNewStep(lab: EditedLab, step: EditedStep, open: EditedStep | null): EditedLab {
+  const isBefore = step.kind === 'prediction' && open !== null && isSubject(open)
+  return withStepAt(lab, step, open === null ? lab.steps.length : lab.steps.indexOf(open) + Number(!isBefore))
+}
+
+/** The index of the step that a prediction is about, if that comes before it; otherwise -1. */
+export function earlierSubjectIndex({ steps }: EditedLab, { kind, id, about }: EditedStep): number {
+  const indexOf = (wanted: string | undefined): number => steps.findIndex((step) => step.id === wanted)
+  return kind === 'prediction' && indexOf(about) < indexOf(id) ? indexOf(about) : -1
+}
+
+/** Lets a question be about another step. A prediction moves before that. */
+export function withSubject(lab: EditedLab, step: EditedStep, about: string | undefined): EditedLab {
+  const changed = withMembers(step, { about })
+  const index = earlierSubjectIndex(lab, changed)
+  return index === -1 ? withStep(lab, changed) : withStepAt(lab, changed, index)
+}
+
+/** The key of "Can this state occur?" was found for the state beside it, and so goes with that. */
+export function withPicture(step: EditedStep, picture: EditedText | undefined): EditedStep {
+  const isOfState = step.options?.map(({ id }) => id).join() === 'yes,no'
+  return withMembers(step, { picture, ...(isOfState && { correct: undefined }) })
+}
+
 /** A question about the step stays as one about no step. Other references to it are then named as problems. */
 export function withoutStep(lab: EditedLab, id: string): EditedLab {
   const steps = lab.steps

@@ -134,7 +134,7 @@ export interface SubmissionGrade extends Score {
   readonly steps: readonly GradedStep[]
   /** Matters for the teacher's attention. */
   readonly remarks: readonly CatalogueText[]
-  /** Those of the `remarks` that every honest student gets, because they only say how a live step was graded. */
+  /** Those of the `remarks` that every honest student gets, such as how a live step was graded. */
   readonly routineRemarks?: readonly RoutineRemark[]
 }
 

@@ -65,8 +65,9 @@ function unknownChoice(path: string, input: string, options: readonly string[]):
   return problemAt(path, textFor('validation.unknownChoice', values))
 }
 
-function goalsProblem({ checks }: ExperimentStep): CatalogueText | null {
-  if (checks.every(({ guard }) => guard === true)) return problemAt('checks', textFor('labFile.noGoal'))
+function goalsProblem({ checks, watched }: ExperimentStep): CatalogueText | null {
+  if (watched !== true && checks.every(({ guard }) => guard === true))
+    return problemAt('checks', textFor('labFile.noGoal'))
   const index = checks.findIndex(({ kind, guard }) => kind === 'restarted' && guard === true)
   return index === -1 ? null : problemAt(`checks[${index}].guard`, textFor('labFile.restartIsGoal'))
 }

@@ -1,8 +1,9 @@
 import type { Json } from '../../../core/base/json.ts'
 import { localized } from '../../../core/board/given/given-text.ts'
 import { holds, termsIn, violationsOf } from '../../../core/board/goal.ts'
-import type { Play } from '../../../core/board/play.ts'
+import { Play, playMoves } from '../../../core/board/play.ts'
 import type { GoalCondition, PuzzleRules } from '../../../core/lab/board/puzzle.ts'
+import type { ReachedGoal } from '../../../core/lab/editing/board-task.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import { isRoleNote } from '../../../core/model/note.ts'
 import { checkName } from '../../../core/narrative/verdict-text.ts'
@@ -15,11 +16,26 @@ import { hasMessage } from '../../../core/text/catalogue.ts'
 /** The values that say what a fact is about, and not who has made it true. The first that it has names its label. */
 const factSubjects = ['value', 'entry', 'index', 'request', 'seq', 'txid']
 
-/** The conditions that hold at the `end` and not at the `start`, the most telling first. */
-export function goalsReached(start: Play<PuzzleRules>, end: Play<PuzzleRules>): GoalCondition[] {
+/** The conditions that hold after the moves and not before them, the most telling first. */
+export function goalsReached(rules: PuzzleRules, moves: readonly string[]): ReachedGoal[] {
+  const play = new Play(rules)
+  const goals = conditionsBetween(play, playMoves(rules, moves)).map((condition) => ({
+    condition,
+    counts: [] as number[],
+  }))
+  for (const [index, move] of moves.entries()) {
+    if (play.take(move) === null) break
+    for (const { condition, counts } of goals) if (holds(condition, play)) counts.push(index + 1)
+  }
+  return goals
+}
+
+/** Of two about the same, the one that names no value comes first, since the value may be the answer. */
+function conditionsBetween(start: Play<PuzzleRules>, end: Play<PuzzleRules>): GoalCondition[] {
   const info = protocolInfoOf(end.rules.experiment)
   const label = (key: string, values: CatalogueText['values'] = {}): GoalCondition['label'] =>
     localized(textFor(`boardGoal.${key}`, values))
+  const isDecree = end.rules.experiment.workload.kind === 'decree'
   const { position } = end
   const { nodes, facts } = position
   const leadCount = ({ trace }: Play, node?: NodeId): number =>
@@ -37,6 +53,11 @@ export function goalsReached(start: Play<PuzzleRules>, end: Play<PuzzleRules>): 
       check,
       label: label('violated', { check: checkName(check, info) }),
     })),
+    ...[
+      ...new Set(
+        facts.filter(({ tone, text }) => tone === 'good' && 'value' in text.values).map(({ id }) => id),
+      ),
+    ].map((fact): GoalCondition => ({ kind: 'fact', fact, label: label('fact.anyValue') })),
     ...facts.flatMap(({ id, tone, text: { values } }): GoalCondition[] => {
       const names = factSubjects.filter((name) => name in values)
       if (tone !== 'good' || names.length === 0) return []
@@ -61,6 +82,14 @@ export function goalsReached(start: Play<PuzzleRules>, end: Play<PuzzleRules>): 
         : []
     }),
     { kind: 'blocked', label: label('blocked') },
+    ...nodes.flatMap(({ node, view }) =>
+      Object.keys(view?.store ?? {}).map((key): GoalCondition => ({
+        kind: 'stored',
+        node,
+        key,
+        label: label(isDecree ? 'learnedAny' : 'storedAny', { node, key }),
+      })),
+    ),
     {
       kind: 'completed',
       outcome: 'ok',
@@ -73,7 +102,7 @@ export function goalsReached(start: Play<PuzzleRules>, end: Play<PuzzleRules>): 
         node,
         key,
         value,
-        label: label(end.rules.experiment.workload.kind === 'decree' ? 'learned' : 'stored', {
+        label: label(isDecree ? 'learned' : 'stored', {
           node,
           key,
           value: typeof value === 'string' && hasMessage(value) ? textFor(value) : JSON.stringify(value),

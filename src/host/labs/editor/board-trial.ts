@@ -5,6 +5,7 @@ import { Play, playMoves } from '../../../core/board/play.ts'
 import { playProblem } from '../../../core/board/puzzle-problem.ts'
 import { studentPuzzle, winAmong } from '../../../core/board/student-puzzle.ts'
 import { movesMax, type PuzzleStep } from '../../../core/lab/board/puzzle.ts'
+import type { ReachedGoal } from '../../../core/lab/editing/board-task.ts'
 import { describeMove } from '../../../core/narrative/board-moves.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import { located, textFor } from '../../../core/text/catalogue-text.ts'
@@ -14,7 +15,7 @@ import { goalsReached } from './board-goals.ts'
 /** The first moves that are tried with nothing but deliveries after them. */
 const openersMax = 12
 
-export function boardTrial(lab: string, step: PuzzleStep): Trial {
+export function boardTrial(lab: string, step: PuzzleStep, laterMoves: readonly string[] = []): Trial {
   const rules = studentPuzzle(step)
   const { opening, solution } = rules
   const [start, end] = [new Play(rules), playMoves(rules, solution)]
@@ -25,6 +26,14 @@ export function boardTrial(lab: string, step: PuzzleStep): Trial {
     .filter(({ kind }) => kind === 'fire' || kind === 'request')
     .slice(0, openersMax)
   const problem = playProblem(lab, step, puzzleStudents)
+  const goals = goalsReached(rules, [...solution, ...laterMoves])
+  const blind = [[], ...openers.map(({ text }) => [text])].map((first) => ({
+    first,
+    play: delivered(rules, ...first),
+  }))
+  const wins = blind.filter(({ play }) => isWon(play))
+  const isHarder = ({ condition }: ReachedGoal): boolean =>
+    !wins.some(({ first }) => isWon(delivered({ ...rules, goal: [...rules.goal, condition] }, ...first)))
   const row = (
     kind: string,
     expects: TrialRowView['expects'],
@@ -50,12 +59,12 @@ export function boardTrial(lab: string, step: PuzzleStep): Trial {
     rows: [
       row('solution', 'pass', end),
       row('nothing', 'fail', start),
-      row('deliveries', null, delivered(rules), textFor('myLabs.deliveries')),
-      ...openers.map((move) =>
+      row('deliveries', null, blind[0]!.play, textFor('myLabs.deliveries')),
+      ...openers.map((move, index) =>
         row(
           'deliveries',
           null,
-          delivered(rules, move.text),
+          blind[index + 1]!.play,
           textFor('myLabs.thenDeliveries', { move: describeMove(info, move) }),
         ),
       ),
@@ -65,7 +74,8 @@ export function boardTrial(lab: string, step: PuzzleStep): Trial {
       rules,
       start: start.position,
       moves: whole.opening.map(({ move }) => move),
-      goals: goalsReached(start, end),
+      goals,
+      harder: (wins.length > 0 && rules.goal.length > 0 && goals.find(isHarder)?.condition) || null,
       winCount: isWon(start) ? 0 : (winAmong(rules, solution)?.length ?? null),
     },
   }

@@ -54,7 +54,12 @@ export function editorApi(
     }),
     'editor.save': async (base, lab) => drafts.save(base, lab),
     'editor.addPicture': async (id, extension, content) => addPicture(drafts, id, extension, content),
-    'editor.delete': async (id) => drafts.delete(id),
+    async 'editor.delete'(id, withVersions = false) {
+      // Another window may have handed it out since this one has listed it.
+      if (!withVersions && versionPathsIn(drafts.folderOf(id)).length > 0)
+        throw new UserError(textFor('myLabs.deleteAbout'))
+      drafts.delete(id)
+    },
     'editor.restore': async (id) => drafts.restore(id),
     'editor.problems': (lab) => thread.call('problems', lab, drafts.folderOf(lab.id)),
     async 'editor.add'(id, source, language) {
@@ -99,8 +104,7 @@ async function read(source: StepSource, { call }: LibraryThread): Promise<ReadSo
   if (source.kind === 'board')
     return { ...source, ...(await revisionOf(source.play, source.revision, source.given)) }
   if (source.kind !== 'run') return source
-  const { experiment, moveRows } = await call('open', source.run)
-  return { kind: 'run', run: { experiment, moveRows } }
+  return { kind: 'run', run: await call('solvedRun', source.run) }
 }
 
 /** The copy keeps the lab's format, by which its steps are graded. */

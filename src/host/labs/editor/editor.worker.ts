@@ -1,17 +1,23 @@
 /** The worker thread of the lab editor. */
 import { thisThread } from '#platform/threads.ts'
+import type { EditedStep } from '../../../core/lab/editing/edited-lab.ts'
+import { loadCode } from '../../../drivers/code/load-code.ts'
 import { serveCalls } from '../../../platform/worker-call.ts'
 import { parseEditedLab, problemsOfLab } from './lab-problems.ts'
 import { stepFrom } from './new-steps.ts'
 import { inNewestFormat } from './newest-format.ts'
-import { continueTrial } from './trials.ts'
+import { continueTrial, workingTasks } from './trials.ts'
 
 const calls = {
   parse: parseEditedLab,
   problems: problemsOfLab,
-  stepFrom,
+  async stepFrom(...[source, languages]: Parameters<typeof stepFrom>): Promise<EditedStep> {
+    if (source.kind === 'run') await loadCode(source.run.experiment)
+    return stepFrom(source, languages)
+  },
   upgrade: inNewestFormat,
   trial: continueTrial,
+  workingTasks,
 }
 export type EditorCalls = typeof calls
 serveCalls(thisThread().port, calls)

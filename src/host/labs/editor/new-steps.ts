@@ -2,27 +2,25 @@
 import type { StepSource } from '../../../contract/lab-editor.ts'
 import { UserError } from '../../../contract/user-error.ts'
 import { resolvePlace } from '../../../core/board/play-view.ts'
-import { Play, playMoves } from '../../../core/board/play.ts'
 import { puzzleOfPlay } from '../../../core/board/puzzle-of-play.ts'
-import { winAmong } from '../../../core/board/student-puzzle.ts'
 import { givenPlay } from '../../../core/board/given/given-play.ts'
 import { atOnce } from '../../../core/board/replay.ts'
-import type { RecordedMoves } from '../../../core/experiment/run-experiment.ts'
 import { refusalText, stateAsMarkdown } from '../../../core/lab/board/given-state.ts'
 import { homeOf, type PlayState, type SavedPlay } from '../../../core/lab/board/saved-play.ts'
-import { usualBudget, withOpening } from '../../../core/lab/editing/board-task.ts'
+import { endingAtWin, usualBudget, withOpening } from '../../../core/lab/editing/board-task.ts'
 import { drawnId, type EditedStep, type EditedText } from '../../../core/lab/editing/edited-lab.ts'
-import { runRefusal, stepFromRun } from '../../../core/lab/editing/run-task.ts'
+import type { SolvedRun } from '../../../core/lab/editing/timed-moves.ts'
 import type { LocalizedText } from '../../../core/lab/lab.ts'
 import { textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
 import { formatText } from '../../../core/text/format.ts'
 import type { Language } from '../../../core/text/language.ts'
 import { findPlay } from '../../plays/saved-plays.ts'
 import { goalsReached } from './board-goals.ts'
+import { repeatingTask } from './repeated-run.ts'
 
 /** A source whose run or play has been read. */
 export type ReadSource =
-  | { readonly kind: 'run'; readonly run: RecordedMoves }
+  | { readonly kind: 'run'; readonly run: SolvedRun }
   | { readonly kind: 'board'; readonly play: SavedPlay; readonly state: PlayState; readonly given?: string }
   | Extract<StepSource, { kind: 'state' | 'comparison' }>
 
@@ -34,11 +32,8 @@ export function stepFrom(source: ReadSource, languages: readonly Language[]): Ed
   const worded = (text: CatalogueText): EditedText => inLab((language) => formatText(text, language))
   const empty = inLab(() => '')
   switch (source.kind) {
-    case 'run': {
-      const refusal = runRefusal(source.run.experiment)
-      if (refusal !== null) throw new UserError(refusal)
-      return stepFromRun(source.run, id, empty)
-    }
+    case 'run':
+      return repeatingTask(source.run, id, empty)
     case 'comparison': {
       const { kind: _, experiment, ...varied } = source
       const { name: _name, notes: _notes, ...unnamed } = experiment
@@ -103,21 +98,18 @@ function puzzleFrom(
   if (count >= rules.opening.length)
     throw new UserError(textFor(count > setUpCount ? 'myLabs.onlyFreeMoves' : 'myLabs.noBoardMoves'))
   const whole = withOpening({ ...rules, budget: usualBudget, solution: [] as string[] }, count)
-  const goal = goalsReached(new Play(whole), playMoves(whole, whole.solution))
-    .slice(0, 1)
-    .filter(({ kind }) => kind === 'violated')
-  const solution = (goal.length > 0 && winAmong({ ...whole, goal }, whole.solution)) || whole.solution
+  const reached = goalsReached(whole, whole.solution).slice(0, 1)
+  const goal = reached.map(({ condition }) => condition)
   const { name: _name, notes: _notes, ...experiment } = rules.experiment
   const step = {
     kind: 'puzzle',
     id,
     title: inLab(goal[0]?.label),
     text: inLab(),
-    ...whole,
+    ...endingAtWin(whole, reached),
     // A rule's switch may choose settings that the protocol would refuse.
     experiment: state.switched.length > 0 ? { ...experiment, unsafe: true } : experiment,
     goal: goal.map((condition) => ({ ...condition, label: inLab(condition.label) })),
-    solution,
   } as const
   return step
 }

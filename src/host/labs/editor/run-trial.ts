@@ -3,8 +3,8 @@ import type { AttemptSpec } from '../../../contract/guard/lab-guard.ts'
 import type { RunTrial, Trial, TrialRowView } from '../../../contract/lab-editor.ts'
 import { nodeIdsOf } from '../../../core/model/identity.ts'
 import type { EditedLab } from '../../../core/lab/editing/edited-lab.ts'
-import { goalChoices, goalValuesOf } from '../../../core/lab/editing/goal-choices.ts'
-import { goalKey, type GoalValues } from '../../../core/lab/editing/goals.ts'
+import { goalChoices, goalAgainst, type Shortcut } from '../../../core/lab/editing/goal-choices.ts'
+import { goalKey, isShortcut, type GoalValues } from '../../../core/lab/editing/goals.ts'
 import { stepGoals } from '../../../core/lab/display/step-goals.ts'
 import type { RunStep } from '../../../core/lab/editing/run-task.ts'
 import type { ExperimentStep, Lab, LabCheck } from '../../../core/lab/lab.ts'
@@ -12,19 +12,12 @@ import type { LabRun } from '../../../core/lab/run/run-data.ts'
 import { hasLastingLeader } from '../../../core/protocol/_parts/move-roles.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import { nodeStates } from '../../../core/report/result/node-states.ts'
-import { isRecorded } from '../../../core/trace/recording.ts'
 import type { Attempt } from '../verification/lab-attempt.ts'
 import { resolveAttempt } from '../verification/lab-solutions.ts'
 import { failedItems, runOfAttempt, tryTask, type TrialRow } from '../verification/task-trial.ts'
+import { keptRun, valuesOf } from './kept-runs.ts'
 
-/** About 200 MB. */
-const keptEventsMax = 1_200_000
 const laneSpansMax = 200
-
-/** The runs of recent trials, without their messages. A change of the goals then needs no simulation. */
-const kept = new Map<string, LabRun>()
-let keptEventCount = 0
-const valuesOfRuns = new WeakMap<LabRun, GoalValues>()
 
 /** Yields after each row. `lab` must have been read from `edited`, and its last step is the task. */
 export function* runTrial(edited: EditedLab, lab: Lab): Generator<Trial> {
@@ -36,7 +29,12 @@ export function* runTrial(edited: EditedLab, lab: Lab): Generator<Trial> {
     )
   const stepAt = (index: number): ExperimentStep => lab.steps.at(index) as ExperimentStep
   const step = stepAt(-1)
+  const { checks, recorded } = edited.steps.at(-1) as RunStep
+  /** The runs of the row under way that pass, if it is not judged. */
+  let passingRuns: LabRun[] = []
+  const shortcuts: Shortcut[] = []
   const tried = {
+    recorded,
     solution: [] as GoalValues[],
     nothing: [] as GoalValues[],
     passing: [] as GoalValues[],
@@ -44,15 +42,14 @@ export function* runTrial(edited: EditedLab, lab: Lab): Generator<Trial> {
   }
   let lanes: RunTrial['lanes'] | undefined
   const trial = tryTask(step, solutionOf(-1), {
-    skipsOthers: edited.steps.at(-1)!.checks?.length === 0,
+    skipsOthers: checks.length === 0,
     runOf: step.checks.every((check) => goalKey(check) !== null) ? keptRun : runOfAttempt,
     baseline: step.against === null ? undefined : (seed) => runOfAttempt(stepAt(-2), solutionOf(-2), seed),
-    onRun(run, kind) {
-      if (kind === 'move' || kind === 'setting') return
+    onRun(run, kind, { passed }) {
+      if (kind === 'move' || kind === 'setting') return void (passed && passingRuns.push(run))
       lanes ??= lanesOf(run)
       const group = kind === 'solution' || kind === 'nothing' ? kind : kind === 'late' ? 'passing' : 'failing'
-      if (!valuesOfRuns.has(run)) valuesOfRuns.set(run, goalValuesOf(run))
-      tried[group].push(valuesOfRuns.get(run)!)
+      tried[group].push(valuesOf(run))
     },
   })
   const rows: TrialRow[] = []
@@ -60,12 +57,16 @@ export function* runTrial(edited: EditedLab, lab: Lab): Generator<Trial> {
     const judged = rows.filter(({ expects }) => expects !== null)
     const isWrong = judged.some(({ problem }) => problem !== null)
     const goals = rows.length < 2 && !isDone ? [] : goalChoices(step.experiment, Boolean(step.moves), tried)
+    const stricter = isDone ? goalAgainst(shortcuts, checks, goals, tried) : null
+    const titled = [...checks, ...[...goals, stricter ?? []].flat().map(({ goal }) => goal)]
     const run = {
       step,
-      titles: titlesOf([...(edited.steps.at(-1) as RunStep).checks, ...goals.map(({ goal }) => goal)], step),
+      titles: titlesOf(titled, step),
       goals,
       missedGoals: missedGoals(step, judged),
       goodSeeds: goodSeeds(judged),
+      strictSeeds: goodSeeds([...judged, ...rows.filter((row) => isShortcut(rowView(row)))]),
+      stricter,
       lanes: lanes ?? [],
     }
     const works = isWrong ? false : isDone || judged.length < rows.length ? true : null
@@ -73,6 +74,9 @@ export function* runTrial(edited: EditedLab, lab: Lab): Generator<Trial> {
   }
   for (const row of trial) {
     rows.push(row)
+    if (isShortcut(rowView(row)))
+      shortcuts.push({ count: row.runs.length, passing: passingRuns.map(valuesOf) })
+    passingRuns = []
     yield view(false)
   }
   yield view(true)
@@ -86,28 +90,6 @@ function titlesOf(checks: readonly LabCheck[], step: ExperimentStep): RunTrial['
     const goals = stepGoals({ ...step, secret: false, checks: [{ ...read, guard: false }] })
     return goals.map(({ title }) => [check, title] as const)
   })
-}
-
-function keptRun(step: ExperimentStep, attempt: Attempt, seed: number): LabRun {
-  const key = JSON.stringify([attempt, step.experiment.seed, seed])
-  const run = kept.get(key) ?? withoutMessages(runOfAttempt(step, attempt, seed))
-  if (!kept.delete(key)) keptEventCount += sizeOf(run)
-  kept.set(key, run)
-  for (const [oldest, old] of kept) {
-    if (keptEventCount <= keptEventsMax) break
-    kept.delete(oldest)
-    keptEventCount -= sizeOf(old)
-  }
-  return run
-}
-
-function sizeOf({ events }: LabRun): number {
-  return (events as readonly unknown[]).length
-}
-
-function withoutMessages({ experiment, events, moveRows, verdicts, measures }: LabRun): LabRun {
-  const light = [...events].filter((event) => event.kind === 'noted' || isRecorded(event, 'light'))
-  return { experiment, events: light, moveRows, verdicts, measures }
 }
 
 function lanesOf({ experiment, events }: LabRun): RunTrial['lanes'] {
@@ -138,6 +120,8 @@ function rowView({
   kind,
   title,
   setting,
+  offer,
+  isIntended,
   expects,
   passedCount,
   runs,
@@ -148,6 +132,8 @@ function rowView({
     kind,
     title,
     setting,
+    offer,
+    isIntended,
     expects,
     passedCount,
     count: runs.length,

@@ -1,7 +1,13 @@
 /** Keeps the trials of the tasks that are being edited. Each call computes one row, so that an edit never waits for more. */
 import type { Trial } from '../../../contract/lab-editor.ts'
 import { UserError } from '../../../contract/user-error.ts'
-import type { EditedLab } from '../../../core/lab/editing/edited-lab.ts'
+import { canonicalJson } from '../../../core/base/canonical-json.ts'
+import type { Json } from '../../../core/base/json.ts'
+import type { BoardStep } from '../../../core/lab/editing/board-task.ts'
+import { formOf, type EditedLab, type EditedStep } from '../../../core/lab/editing/edited-lab.ts'
+import { labOfTask } from '../../../core/lab/editing/gaps.ts'
+import type { RunStep } from '../../../core/lab/editing/run-task.ts'
+import { labFormat } from '../../../core/lab/lab.ts'
 import { located, textFor } from '../../../core/text/catalogue-text.ts'
 import { loadCode } from '../../../drivers/code/load-code.ts'
 import { LabError } from '../files/lab-error.ts'
@@ -16,7 +22,7 @@ const trials = new Map<string, { latest: Trial | null; readonly rest: Iterator<T
 
 /** The trial of the lab's last step, with more than `rowCount` rows unless it is done. */
 export async function continueTrial(edited: EditedLab, folder: string, rowCount: number): Promise<Trial> {
-  const key = JSON.stringify(edited)
+  const key = canonicalJson(edited as unknown as Json)
   try {
     const trial = trials.get(key) ?? { latest: null, rest: await begin(edited, folder) }
     trials.delete(key)
@@ -32,10 +38,29 @@ export async function continueTrial(edited: EditedLab, folder: string, rowCount:
   }
 }
 
+/** The ids of the tasks from runs that pass their trial, and of which `check-file` would verify nothing else. */
+export async function workingTasks(edited: EditedLab, folder: string): Promise<string[]> {
+  const needsRunsOf = (step: EditedStep, id: string): boolean =>
+    (step as RunStep).against === id ||
+    (step.kind === 'observation' && step.about === id) ||
+    (step as RunStep).shows?.moment !== undefined
+  const working: string[] = []
+  for (const step of edited.format < labFormat ? [] : edited.steps) {
+    if (formOf(step) !== 'run' || 'wrongAttempts' in step) continue
+    if (edited.steps.some((other) => needsRunsOf(other, step.id))) continue
+    const lab = labOfTask(edited, step)
+    let trial = await continueTrial(lab, folder, 0)
+    while (trial.works === null) trial = await continueTrial(lab, folder, trial.rows.length)
+    if (trial.works) working.push(step.id)
+  }
+  return working
+}
+
 async function begin(edited: EditedLab, folder: string): Promise<Iterator<Trial>> {
   const lab = parseEditedLab(edited, folder)
   const step = lab.steps.at(-1)!
-  if (step.kind === 'puzzle') return [boardTrial(lab.id, step)].values()
+  if (step.kind === 'puzzle')
+    return [boardTrial(lab.id, step, (edited.steps.at(-1) as BoardStep).laterMoves)].values()
   if (step.kind !== 'experiment' || step.incident !== undefined)
     throw new UserError(textFor('lab.unknownStep', { lab: lab.id, step: step.id }))
   for (const one of lab.steps) if (one.kind === 'experiment') await loadCode(one.experiment)

@@ -169,6 +169,7 @@ function completeStep(step: FileStep, path: string, file: CompleteFile, sources:
         throw new UserError(problemAt(`${path}.checks`, textFor('labFile.labelNeedsFormat')))
       const {
         solution: _solution,
+        recorded: _recorded,
         wrongAttempts: _wrongAttempts,
         moves: _moves,
         seeds: _seeds,
@@ -190,8 +191,9 @@ function completeStep(step: FileStep, path: string, file: CompleteFile, sources:
     }
     case 'puzzle': {
       const name = `${file.title.en}: ${step.id}`
+      const { laterMoves: _laterMoves, ...posed } = step
       const puzzle = {
-        ...step,
+        ...posed,
         experiment: resolveExperiment(`${path}.experiment`, step.experiment, name, sources),
       }
       requireFormatForLiars(step, path, file.format)

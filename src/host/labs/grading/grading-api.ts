@@ -37,7 +37,20 @@ export function gradingApi(
     hashOf([appVersion(), buildId(), registry.gradingStampOf(lab)].join()),
   )
 
-  /** Such a lab grades nothing, so its submissions seem to be of an unknown one. */
+  /** The damaged version may be the one that was solved, or have corrected a key. */
+  function withVersionRemark(grade: SubmissionGrade): SubmissionGrade {
+    const problem = registry.copyProblems.get(grade.lab)
+    if (problem === undefined) return grade
+    const remark = textFor('myLabs.damagedVersion', { problem })
+    const { remarks, routineRemarks = [] } = grade
+    return {
+      ...grade,
+      remarks: [...remarks, remark],
+      routineRemarks: [...routineRemarks, { remark, note: remark }],
+    }
+  }
+
+  /** A lab whose only version is damaged grades nothing, so its submissions seem to be of an unknown one. */
   function withDamagedVersion(error: unknown): never {
     const [problem] = registry.copyProblems.values()
     if (problem === undefined || !(error instanceof UserError)) throw error
@@ -51,7 +64,7 @@ export function gradingApi(
     const grade = await call('grade', file, labsFor(submittedLabId(content)), {
       seeds: seeds ?? undefined,
       isRegrade,
-    }).catch(withDamagedVersion)
+    }).then(withVersionRemark, withDamagedVersion)
     store.setGrade(id, { seeds, isRegrade }, { ...grade, id })
     return { ...grade, id }
   }
@@ -68,7 +81,7 @@ export function gradingApi(
       const grade = await call('grade', sent, labsFor(submittedLabId(sent.content, sent.encoding)), {
         seeds: seeds ?? undefined,
         isRegrade,
-      }).catch(withDamagedVersion)
+      }).then(withVersionRemark, withDamagedVersion)
       if (origin !== undefined)
         store.add(submissionText(bytesOf(sent.content, sent.encoding)), origin, { seeds, isRegrade }, grade)
       return grade

@@ -27,8 +27,9 @@ import {
   type TeacherCopy,
 } from './lab-versions.ts'
 
-export function readTeacherCopy(folder: string): TeacherCopy {
-  return { lab: readEditedLab(joinPath(folder, labFileName)), folder, versions: readVersions(folder) }
+/** `problems` name the versions that are left out. */
+export function readTeacherCopy(folder: string): TeacherCopy & ReturnType<typeof readVersions> {
+  return { lab: readEditedLab(joinPath(folder, labFileName)), folder, ...readVersions(folder) }
 }
 
 /**

@@ -14,14 +14,17 @@ import { parseLab } from '../files/lab-file.ts'
 import { imageBytesMax, imageExtensions, missingImages } from '../files/lab-images.ts'
 import { checkLabFile } from '../verification/lab-check.ts'
 
-/** The problems that `check-file` finds, except those of a task without points, and the pictures that students would miss. */
-export async function handoutProblems(path: string): Promise<EditedLabProblem[]> {
+/** The problems that `check-file` finds, except those of a task without points, and the pictures that students would miss. The tasks `working` have passed their trial in the editor. */
+export async function handoutProblems(
+  path: string,
+  working: readonly string[] = [],
+): Promise<EditedLabProblem[]> {
   const edited = readEditedLab(path)
   const located = (text: CatalogueText): EditedLabProblem => problemInLab(edited, text)
   const unreadable = readingProblems(path)
   if (unreadable.length > 0) return unreadable.map(located)
   // With counts of its own, even the usual ones, the trial leaves out the rows that are only shown.
-  const { experiments, incidents, programs, problems } = await checkLabFile(path, {})
+  const { experiments, incidents, programs, problems } = await checkLabFile(path, {}, { working })
   const tasks = [...experiments, ...incidents, ...programs]
   const ofTasks = new Set(tasks.flatMap((task) => task.problems))
   const failed = tasks

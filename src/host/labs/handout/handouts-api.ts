@@ -6,6 +6,7 @@ import { checkSize, decodeText, fileBytesMax } from '../../../contract/text-file
 import { UserError } from '../../../contract/user-error.ts'
 import { problemAt, textFor } from '../../../core/text/catalogue-text.ts'
 import type { Uploads } from '../../run-store/uploads.ts'
+import type { EditorThread } from '../editor/editor-thread.ts'
 import type { LabDrafts } from '../editor/lab-drafts.ts'
 import { missingImages } from '../files/lab-images.ts'
 import type { LibraryThread } from '../lab-library.ts'
@@ -19,6 +20,7 @@ export type HandoutsApi = ApiSection<'handouts'> & Pick<AppApi, 'labs.openFile'>
 export function handoutsApi(
   registry: LabRegistry,
   drafts: LabDrafts,
+  editor: EditorThread,
   { call }: LibraryThread,
   uploads: Uploads,
 ): HandoutsApi {
@@ -57,16 +59,24 @@ export function handoutsApi(
     },
     async 'handouts.state'(id) {
       const source = sourceHash(drafts.read(id))
-      const versions = readVersions(drafts.folderOf(id)).filter(({ lab }) => lab.id === id)
+      const stored = readVersions(drafts.folderOf(id))
+      const versions = stored.versions.filter(({ lab }) => lab.id === id)
       return {
         handedOut: versions.flatMap(({ isHandedOut, handout: kind, madeAt }) =>
           isHandedOut ? { kind, madeAt } : [],
         ),
         hasUnappliedEdits: versions.length > 0 && versions.at(-1)!.source !== source,
+        versionProblem: registry.copyProblems.get(id) ?? null,
       }
     },
     'handouts.make': async (id, kind) =>
-      handOut(drafts.folderOf(id), kind, (path) => call('handoutProblems', path)),
+      handOut(drafts.folderOf(id), kind, async (path) =>
+        call(
+          'handoutProblems',
+          path,
+          await editor.call('workingTasks', drafts.read(id), drafts.folderOf(id)),
+        ),
+      ),
     'handouts.teacherCopy': async (id) => teacherCopyFile(drafts.folderOf(id), registry.language),
   }
 }

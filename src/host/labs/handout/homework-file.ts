@@ -92,7 +92,7 @@ function sealedStep(spec: JsonObject, step: LabStep): JsonObject {
       return without(spec, 'solution', 'wrongAttempts')
     case 'puzzle':
       return {
-        ...without(spec, 'solution', 'spareMoves', 'why'),
+        ...without(spec, 'solution', 'laterMoves', 'spareMoves', 'why'),
         ...(step.correct && { correct: without(spec['correct'], 'config', 'differsIn') }),
         moveLimit: step.solution.length + step.spareMoves,
       }
@@ -102,7 +102,7 @@ function sealedStep(spec: JsonObject, step: LabStep): JsonObject {
       // By default these follow from the solution.
       const { moves, seeds, solved } = step
       return {
-        ...without(spec, 'solution', 'wrongAttempts', 'advice'),
+        ...without(spec, 'solution', 'recorded', 'wrongAttempts', 'advice'),
         ...each('checks', (check) => without(check, 'help')),
         ...(moves !== undefined && { moves }),
         ...(seeds && { seeds }),

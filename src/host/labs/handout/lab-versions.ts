@@ -14,7 +14,7 @@ import { validateWith } from '../../../contract/guard/validate.ts'
 import type { HandoutKind } from '../../../contract/lab-package.ts'
 import type { Preset } from '../../../contract/preset.ts'
 import { fileBytesMax } from '../../../contract/text-file.ts'
-import { UserError } from '../../../contract/user-error.ts'
+import { reasonOf, UserError } from '../../../contract/user-error.ts'
 import { canonicalJson } from '../../../core/base/canonical-json.ts'
 import { hashOf } from '../../../core/base/hash.ts'
 import type { Json } from '../../../core/base/json.ts'
@@ -22,7 +22,7 @@ import type { Experiment } from '../../../core/experiment/experiment.ts'
 import { illustrationOf } from '../../../core/lab/display/illustration.ts'
 import type { Lab, LabStep } from '../../../core/lab/lab.ts'
 import { acceptingEarlierFigures } from '../../../core/lab/revision.ts'
-import { problemAt, textFor } from '../../../core/text/catalogue-text.ts'
+import { problemAt, textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
 import { withDiskErrors } from '../../../platform/disk-problem.ts'
 import { storedFormats } from '../../stored-formats.ts'
 import { parseJson, readTextFile } from '../../user-json.ts'
@@ -136,24 +136,37 @@ export function versionPathsIn(labFolder: string): string[] {
   return names.toSorted().map((name) => joinPath(folder, name))
 }
 
-/** A version that cannot be read is an error, since an earlier one would otherwise grade in its place. */
-export function readVersions(labFolder: string): LabVersion[] {
-  return versionPathsIn(labFolder).map((path) => {
+/** The versions that can be read, and why each other cannot. A sync tool's copy of a file counts once. */
+export function readVersions(labFolder: string): {
+  readonly versions: LabVersion[]
+  readonly problems: CatalogueText[]
+} {
+  const [versions, problems] = [new Map<string, LabVersion>(), [] as CatalogueText[]]
+  for (const path of versionPathsIn(labFolder))
     try {
-      const value = parseJson(readTextFile(path, fileBytesMax.labPackage))
-      refuseNewerFormat(value, storedFormats.labPackage)
-      return validateWith(labVersionGuard, value)
+      const version = readVersion(path)
+      versions.set(fileNameOf(version), version)
     } catch (error) {
-      throw error instanceof UserError ? new UserError(problemAt(path, error.sentence)) : error
+      problems.push(problemAt(path, reasonOf(error)))
     }
-  })
+  return { versions: [...versions.values()], problems }
 }
 
+function readVersion(path: string): LabVersion {
+  const value = parseJson(readTextFile(path, fileBytesMax.labPackage))
+  refuseNewerFormat(value, storedFormats.labPackage)
+  return validateWith(labVersionGuard, value)
+}
+
+function fileNameOf({ madeAt, source }: LabVersion): string {
+  return `${madeAt.replace(/\D/g, '')}-${source}.json`
+}
+
+/** A version has the same content under its name everywhere, so storing it again repairs a damaged file. */
 export function storeVersion(labFolder: string, version: LabVersion): void {
   const folder = joinPath(labFolder, versionsFolder)
-  const path = joinPath(folder, `${version.madeAt.replace(/\D/g, '')}-${version.source}.json`)
-  if (pathExists(path)) return
-  if (versionPathsIn(labFolder).length >= labVersionsMax)
+  const path = joinPath(folder, fileNameOf(version))
+  if (!pathExists(path) && versionPathsIn(labFolder).length >= labVersionsMax)
     throw new UserError(textFor('handout.tooManyVersions', { count: labVersionsMax }))
   withDiskErrors(folder, () => makeFolder(folder))
   writeAtomically(path, `${JSON.stringify(version)}\n`)

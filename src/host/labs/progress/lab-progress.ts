@@ -247,14 +247,14 @@ export class LabProgressStore {
 
   /**
    * Records that a step was opened. The step may reveal the answers to earlier predictions, so their first answers
-   * become final. In homework, an experiment reveals nothing until it is run.
+   * become final. In homework, predictions that follow each other lock together.
    */
   onOpened(lab: Lab, stepId: string): void {
     this.refresh()
     const index = lab.steps.findIndex(({ id }) => id === stepId)
     const step = lab.steps[index]!
-    if (lab.homework === undefined) this.#makeFinal(lab, lab.steps.slice(0, index).filter(isPrediction))
-    else if (step.kind !== 'experiment' || step.incident !== undefined) this.lockPredictions(lab, stepId)
+    if (lab.homework === undefined || !isPrediction(step))
+      this.#makeFinal(lab, lab.steps.slice(0, index).filter(isPrediction))
   }
 
   #makeFinal(lab: Lab, predictions: readonly LabStep[]): void {

@@ -30,11 +30,11 @@ export interface LabFileCheck {
 /** The number of students whose versions of a puzzle are played. */
 export const puzzleStudents = 50
 
-/** Throws a `UserError` if the file cannot be read as a lab. */
+/** Throws a `UserError` if the file cannot be read as a lab. The experiment steps `working` are known to pass, and left out. */
 export async function checkLabFile(
   path: string,
   counts?: SeedCounts,
-  { testsCode = true } = {},
+  { testsCode = true, working = [] as readonly string[] } = {},
 ): Promise<LabFileCheck> {
   const lab = readLab(path)
   try {
@@ -50,6 +50,7 @@ export async function checkLabFile(
       ...positionProblems(lab, boardOfPosition),
     )
     for (const step of lab.steps) if (step.kind === 'experiment') await loadCode(step.experiment)
+    for (const id of working) solutions.delete(id)
     const experiments = verifyExperiments(lab, solutions, counts)
     const incidents = verifyIncidents(lab, counts?.solution)
     const programs = testsCode ? await verifyPrograms(lab, text, joinPath(path, '..')) : []

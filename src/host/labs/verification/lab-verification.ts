@@ -66,7 +66,7 @@ export interface SeedCounts {
   readonly wrongAttempt?: number
 }
 
-/** One entry for each experiment step without an incident. */
+/** One entry for each experiment step that has an entry in `solutions`. */
 export function verifyExperiments(
   lab: Lab,
   solutions: ReadonlyMap<string, StepSolutions>,
@@ -74,7 +74,7 @@ export function verifyExperiments(
 ): StepVerification[] {
   const results: StepVerification[] = []
   for (const [index, step] of lab.steps.entries()) {
-    if (step.kind !== 'experiment' || step.incident !== undefined) continue
+    if (step.kind !== 'experiment' || !solutions.has(step.id)) continue
     const path = `steps[${index}]`
     const result: StepVerification = {
       step,

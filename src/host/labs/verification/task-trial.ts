@@ -5,6 +5,7 @@ import { evaluateStep, withCheckedTry } from '../../../core/lab/checks/evaluate.
 import { isNumberCheck } from '../../../core/lab/checks/number-check.ts'
 import { runProblem } from '../../../core/lab/checks/run-match.ts'
 import type { ExperimentStep, LabCheckItem } from '../../../core/lab/lab.ts'
+import { matchSchedule } from '../../../core/lab/rules/schedule-match.ts'
 import { firstSeeds, trialSeedCount } from '../../../core/lab/rules/step-seeds.ts'
 import { moveName, runEndOf } from '../../../core/lab/rules/task-rules.ts'
 import { noteKindsFor, quantityOf } from '../../../core/lab/run/quantity.ts'
@@ -21,10 +22,13 @@ import {
   type OtherAttempt,
 } from './trial-attempts.ts'
 
-export interface TrialRow extends Pick<OtherAttempt, 'title' | 'setting'> {
+export interface TrialRow extends Pick<OtherAttempt, 'title' | 'setting' | 'offer'> {
+  /** It makes the solution's own fault, only timed otherwise. */
+  readonly isIntended?: boolean
   readonly kind: 'solution' | 'nothing' | 'late' | 'early-finish' | 'late-finish' | OtherAttempt['kind']
   /** Null if the row is shown, but not judged. */
   readonly expects: 'pass' | 'fail' | null
+  /** One for each seed: of several, one that passes. */
   readonly runs: readonly TrialRun[]
   readonly passedCount: number
   /** The first run that goes against what the row expects, or else the first. */
@@ -115,8 +119,13 @@ export function* tryTask(
     yield judged('late-finish', 'fail', withSeeds(idle(endMs + hesitationMs)))
 
   if (solution === null || options.skipsOthers === true) return
-  for (const { attempt, ...head } of otherAttempts(step, solution))
-    yield rowOf({ ...head, expects: null }, withSeeds(attempt))
+  for (const { attempt, isIntendedIn, ...head } of otherAttempts(step, solution)) {
+    // No student can make a move on a role that no node has, such as a spare in a cluster without one.
+    if (head.offer !== undefined && isMissed((options.runOf ?? runOfAttempt)(step, attempt, seeds[0]!), step))
+      continue
+    const row = rowOf({ ...head, expects: null }, withSeeds(attempt))
+    yield { ...row, isIntended: row.runs.some(({ experiment }) => isIntendedIn?.(experiment)) }
+  }
 }
 
 /** Whether every student runs this step with the same seed, and so gets the same run for the same moves. */
@@ -182,7 +191,7 @@ export function failedItems({ brokenRule, goals }: TrialRun): LabCheckItem[] {
     : [{ passed: false, sentence: brokenRule }]
 }
 
-type RowHead = Pick<TrialRow, 'kind' | 'title' | 'expects' | 'setting'>
+type RowHead = Pick<TrialRow, 'kind' | 'title' | 'expects' | 'setting' | 'offer'>
 type JudgedKind = Exclude<TrialRow['kind'], OtherAttempt['kind']>
 
 interface Try {
@@ -199,13 +208,23 @@ const camelCase: Record<JudgedKind, string> = {
   'late-finish': 'lateFinish',
 }
 
+function isMissed({ experiment }: LabRun, step: ExperimentStep): boolean {
+  const { kept } = matchSchedule(step.experiment, experiment)
+  return experiment.faults.some(
+    (fault) => fault.missed !== undefined && !kept.some(({ listed }) => listed === fault),
+  )
+}
+
 function tryRow(step: ExperimentStep, head: RowHead, tries: readonly Try[], options: TrialOptions): TrialRow {
-  const runs = tries.map(({ attempt, seed }) => {
+  const all = tries.map(({ attempt, seed }) => {
     const run = (options.runOf ?? runOfAttempt)(step, attempt, seed)
     const result = resultOfRun(step, run, seed, options.baseline?.(seed) ?? null)
     options.onRun?.(run, head.kind, result)
     return result
   })
+  const runs = [...Map.groupBy(all, ({ seed }) => seed).values()].map(
+    (ofSeed) => ofSeed.find(({ passed }) => passed) ?? ofSeed[0]!,
+  )
   const example = runs.find(({ passed }) => head.expects === (passed ? 'fail' : 'pass')) ?? runs[0]!
   return { ...head, runs, passedCount: runs.filter(({ passed }) => passed).length, example, problem: null }
 }

@@ -33,6 +33,9 @@ export interface OtherAttempt {
   readonly kind: 'move' | 'setting'
   readonly title: CatalogueText
   readonly setting?: { readonly path: string; readonly value: SettingValue }
+  readonly offer?: OfferedFault
+  /** Whether a run of it has made the solution's own fault, only timed otherwise. */
+  readonly isIntendedIn?: (run: Experiment) => boolean
   readonly attempt: Attempt
 }
 
@@ -105,6 +108,7 @@ function otherMoves(step: ExperimentStep, solution: Attempt): OtherAttempt[] {
   const nodes = nodeIdsOf(experiment)
   const roles = offeredRoles(info, { nodes, config: completeConfig(info.configFields, experiment.config) })
   const node = nodes[0]!
+  const idea = heals.length === 0 ? ideaOf(solution.faults) : null
   const offers = moves.faults.flatMap((offer): OfferedFault[] =>
     offer === 'byzantine'
       ? byzantineBehaviours.map((behaviour) => `byzantine:${behaviour}` as const)
@@ -123,7 +127,11 @@ function otherMoves(step: ExperimentStep, solution: Attempt): OtherAttempt[] {
       if (isSolution || validOrNull(withFormat({ ...experiment, faults: [fault] })) === null) return []
       const values = { move: offerName(offer), target: role === null ? node : roleText(role, info) }
       const attempt = { experiment, faults: [fault], finishAtMs: solution.finishAtMs }
-      return [{ kind: 'move', title: textFor('labFile.trial.fault', values), attempt }]
+      const isIntendedIn = ({ faults: made }: Experiment): boolean =>
+        offer === idea?.offer &&
+        (idea.target === role ||
+          made.some((one) => offerOf(one) === offer && namedTargets(one).includes(idea.target)))
+      return [{ kind: 'move', title: textFor('labFile.trial.fault', values), offer, isIntendedIn, attempt }]
     }),
   )
   const ends = experiment.faults.flatMap((fault, index): OtherAttempt[] => {
@@ -140,6 +148,15 @@ function otherMoves(step: ExperimentStep, solution: Attempt): OtherAttempt[] {
     ]
   })
   return [...faults, ...ends]
+}
+
+/** The one kind of fault that a solution makes, however often, and its one role or node. Null if it has several. */
+function ideaOf(faults: readonly Fault[]): { readonly offer: OfferedFault; readonly target: string } | null {
+  const offers = new Set(faults.map(offerOf))
+  const names = new Set(faults.flatMap(namedTargets).filter((name) => name !== 'all'))
+  if (offers.size !== 1 || names.size !== 1) return null
+  const [[offer], [name]] = [offers, names]
+  return { offer: offer!, target: faults[0]!.roles?.[name!] ?? name! }
 }
 
 /** The fault as a node's menu makes it. */

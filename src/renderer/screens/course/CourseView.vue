@@ -31,18 +31,18 @@ void labs.load()
 
 const labsAmong = (ids: readonly string[]): LabInfo[] =>
   labs.listed.filter(({ id }) => ids.includes(id) && !coveredLabs.has(id))
+const opened = computed(() => labs.listed.filter((lab) => !lab.isShipped))
 const core = computed(() => labsAmong(corePath))
 const rows = computed(() => {
   const subjects = course
     .filter(({ subject }) => subject !== 'core')
     .map(({ subject, labs: ids }) => ({ title: t(`subject.${subject}`), members: labsAmong(ids) }))
-  const customLabs = { title: t('labs.own'), members: labs.listed.filter((lab) => !lab.isShipped) }
   // These come last, so that every student has the same numbers for the others.
   const started = {
     title: t('labs.alsoStarted'),
     members: labs.listed.filter(({ id }) => coveredLabs.has(id)),
   }
-  return [...subjects, customLabs, started].filter(({ members }) => members.length > 0)
+  return [...subjects, started].filter(({ members }) => members.length > 0)
 })
 const isCopying = ref(false)
 const next = computed(() => labs.next)
@@ -84,6 +84,16 @@ async function openFile(): Promise<void> {
       <MyLabList />
       <CopyLabDialog v-if="isCopying" @close="isCopying = false" />
       <p v-if="labs.summaries.length === 0" class="soft">{{ t('start.noLabs') }}</p>
+      <section v-if="opened.length > 0" class="core" data-testid="opened-labs">
+        <div class="part wrapping-row">
+          <h2>{{ t('labs.own') }}</h2>
+        </div>
+        <ul class="labs">
+          <li v-for="lab in opened" :key="lab.id">
+            <LabTile :card="lab" :number="null" :is-next="lab === next" />
+          </li>
+        </ul>
+      </section>
       <section v-if="core.length > 0" class="core" data-testid="core-path">
         <div class="part wrapping-row">
           <h2>{{ t('subject.core') }}</h2>

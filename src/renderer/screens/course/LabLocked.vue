@@ -3,11 +3,11 @@ import { onMounted, useTemplateRef } from 'vue'
 import { t } from '../../kit/text/text.ts'
 
 /**
- * The placeholder for a step that follows an unanswered prediction or estimate. `number` is the unanswered step's
- * number.
+ * The placeholder for a step that follows an unanswered prediction or estimate, or in homework one that is not locked yet.
+ * `number` is that step's number.
  */
-const { number } = defineProps<{ number: number }>()
-defineEmits<{ go: [] }>()
+const { number, isAnswered } = defineProps<{ number: number; isAnswered: boolean }>()
+defineEmits<{ go: []; lock: [] }>()
 
 // Takes the focus, because the previously focused button was removed with its step.
 const back = useTemplateRef<HTMLElement>('back')
@@ -15,7 +15,16 @@ onMounted(() => back.value?.focus())
 </script>
 
 <template>
-  <div>
+  <div v-if="isAnswered">
+    <p class="soft note" role="status">{{ t('labs.homework.lockFirst', { number }) }}</p>
+    <p class="button-row">
+      <button ref="back" class="button primary" type="button" @click="$emit('lock')">
+        {{ t('labs.homework.lock') }}
+      </button>
+      <button class="button" type="button" @click="$emit('go')">{{ t('labs.goToStep', { number }) }}</button>
+    </p>
+  </div>
+  <div v-else>
     <p class="soft note" role="status">{{ t('labs.stepLocked', { number }) }}</p>
     <button
       ref="back"

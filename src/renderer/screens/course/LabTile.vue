@@ -12,7 +12,7 @@ import FormulaText from '../../kit/prose/FormulaText.vue'
  * One lab in the course overview. The tooltip names the misconception that the lab corrects (`belief`) only after the
  * lab is passed, because it would reveal the answers.
  */
-const { card, number, isNext } = defineProps<{ card: LabInfo; number: number; isNext: boolean }>()
+const { card, number, isNext } = defineProps<{ card: LabInfo; number: number | null; isNext: boolean }>()
 const navigation = useNavigation()
 const tooltip = computed(() => {
   const { belief, summary = card.title, minutes } = card

@@ -4,6 +4,7 @@ import { computed, onBeforeUnmount, provide, ref, watch, watchEffect } from 'vue
 import { studentSetting } from '../../../contract/api.ts'
 import { isPrediction } from '../../../core/lab/grading/answers.ts'
 import { isPersonalized } from '../../../core/lab/for-student.ts'
+import { lastStepBeforeLock } from '../../../core/lab/homework.ts'
 import { illustrationOf } from '../../../core/lab/display/illustration.ts'
 import type { ExperimentStep } from '../../../core/lab/lab.ts'
 import { currentLabId } from '../../../core/lab/revision.ts'
@@ -92,7 +93,9 @@ const isOpen = ref(false)
  * The index of the step on the stage. While a locked step is selected, the stage shows the prediction step that locks
  * it.
  */
-const index = computed(() => Math.min(selected.value, labs.lastReadable))
+const index = computed(() =>
+  Math.min(selected.value, labs.lastReadable, labs.opened === null ? 0 : lastStepBeforeLock(labs.opened)),
+)
 const lab = computed(() => labs.opened)
 provide(proseImages, () => lab.value?.images)
 const step = computed(() => lab.value?.steps[index.value] ?? null)
@@ -327,6 +330,14 @@ async function readLocks(): Promise<void> {
   if (labs.isHomework) await labs.refresh()
 }
 
+function lockPredictions(): void {
+  const { id: labId, steps } = lab.value!
+  host()
+    .request('labs.openStep', labId, steps[index.value + 1]!.id)
+    .then(readLocks)
+    .catch(notices.showError)
+}
+
 async function showDeclaredRun(run: string): Promise<void> {
   prepareStage()
   if (replay.id !== run) await replay.open(run)
@@ -516,7 +527,12 @@ function firstFaultUs(faults: readonly TraceEvent[]): number | null {
           :key="selected"
           :title="t(`step.${(lab.steps[selected] ?? step).kind}`)"
         >
-          <LabLocked :number="index + 1" @go="selected = index" />
+          <LabLocked
+            :number="index + 1"
+            :is-answered="index < labs.lastReadable"
+            @go="selected = index"
+            @lock="lockPredictions"
+          />
         </LabPanel>
         <OnCallPanel
           v-else-if="incident"

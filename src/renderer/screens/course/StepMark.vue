@@ -3,7 +3,7 @@ import Icon from '../../kit/Icon.vue'
 
 /** A step's marker: a number, filled for the current step, a tick once it is done, and a padlock while it is locked. */
 const { number, state } = defineProps<{
-  number: number
+  number: number | null
   state: 'open' | 'now' | 'done' | 'answered' | 'locked'
 }>()
 </script>

@@ -48,14 +48,15 @@ export const useMyLabs = defineStore('my-labs', () => {
     })
   }
 
-  function remove(lab: Pick<EditedLab, 'id' | 'title'>): Promise<boolean> {
+  function remove(lab: Pick<EditedLab, 'id' | 'title'>, withVersions = false): Promise<boolean> {
     const restore = async (): Promise<void> => {
       await apiClient().request('editor.restore', lab.id)
       revision.value++
     }
     return notices.attempt(async () => {
-      await apiClient().request('editor.delete', lab.id)
-      revision.value++
+      await apiClient()
+        .request('editor.delete', lab.id, withVersions)
+        .finally(() => revision.value++)
       const undo = { label: t('runs.undo'), run: () => void notices.attempt(restore) }
       notices.notify(t('myLabs.deleted', { title: titleOf(lab) }), undo)
     })

@@ -12,6 +12,6 @@ export function useOpenLabFile(): (file: ChosenFile, show: ShowFile) => Promise<
   return async (file, show) => {
     const { id, isTeacherCopy, notice } = await labs.openFile(file)
     if (notice !== null) notices.notify(localize(notice))
-    show(file.name, () => navigation.go({ view: isTeacherCopy ? 'labEditor' : 'lab', id }))
+    show(file.name, () => navigation.go({ view: isTeacherCopy ? 'labEditor' : 'lab', id }), true)
   }
 }

@@ -1,5 +1,5 @@
-import { readdirSync } from 'node:fs'
-import { join } from 'node:path'
+import { copyFileSync, cpSync, readdirSync, writeFileSync } from 'node:fs'
+import { basename, join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import type { AppApi } from '../../../../src/contract/channels.ts'
 import type { HandoutKind } from '../../../../src/contract/lab-package.ts'
@@ -7,8 +7,10 @@ import type { EditedLab } from '../../../../src/core/lab/editing/edited-lab.ts'
 import type { SubmissionGrade } from '../../../../src/core/lab/grading/submission.ts'
 import type { ExperimentStep, Lab } from '../../../../src/core/lab/lab.ts'
 import { gradescopeResults } from '../../../../src/host/labs/grading/gradescope.ts'
+import { textbookCluster } from '../../../../src/core/experiment/sandbox.ts'
+import { versionPathsIn } from '../../../../src/host/labs/handout/lab-versions.ts'
 import { usePooledThreads } from '../../../pooled-threads.ts'
-import { startHost } from '../reports/report-host.ts'
+import { crashedRun, startHost } from '../reports/report-host.ts'
 import { asFile, homeworkLab, puzzle, storeLab, svg, task, untriedHandout, words } from './homework-lab.ts'
 import { scratchFolder } from '../scratch-folder.ts'
 
@@ -111,10 +113,10 @@ describe('homework', () => {
     expect([pointsOf(grade), grade.remarks]).toEqual([{ ...fullPoints, one: 0, two: 0 }, []])
   })
 
-  test('locks a prediction when its run starts, not when its step opens, and Start over keeps it', async () => {
+  test('locks a prediction when its run starts, and Start over keeps it', async () => {
     const student = await studentWith(await (await teacherWith(homeworkLab())).handOut())
     await student.choose('guess', 'green')
-    await student.api['labs.openStep'](id, 'task')
+    await student.api['labs.openStep'](id, 'guess')
     const { answers } = await student.choose('guess', 'blue')
     await student.api['session.start'](((await student.stepOf('task')) as ExperimentStep).experiment)
     await expect(student.choose('guess', 'red')).rejects.toThrow(/locked/)
@@ -122,6 +124,13 @@ describe('homework', () => {
     expect(await student.api['labs.reset'](id)).toMatchObject({ answers, passed: ['guess'] })
     await expect(student.choose('guess', 'red')).rejects.toThrow(/locked/)
     expect((await student.choose('one', 'blue')).passed).toEqual(['guess', 'one'])
+  })
+
+  test.each(['task', 'essay'])('locks a prediction when the later step %s is opened', async (step) => {
+    const student = await studentWith(await (await teacherWith(homeworkLab())).handOut())
+    await student.choose('guess', 'green')
+    await student.api['labs.openStep'](id, step)
+    await expect(student.choose('guess', 'red')).rejects.toThrow(/locked/)
   })
 
   test('marks no answer whose key the app could compute, and the teacher’s copy marks them all', async () => {
@@ -332,6 +341,49 @@ test('a corrected handout keeps the work on unchanged steps, and names the steps
   expect([pointsOf(grade), grade.remarks]).toEqual([fullPoints, []])
 })
 
+describe('two writers', () => {
+  const longer = changed(homeworkLab(), 'task', { experiment: { ...task.experiment, durationSeconds: 3 } })
+  const sync = (from: string, to: string, ...paths: string[]) => {
+    for (const path of paths) cpSync(join(from, path), join(to, path), { recursive: true })
+  }
+
+  test('each grades the version that the other has handed out, and a sync tool’s copy counts once', async () => {
+    const teacher = await teacherWith(homeworkLab())
+    const { api: other, dataFolder, handOut } = await teacherWith(longer)
+    const early = await studentWith(await teacher.handOut())
+    const late = await studentWith(await handOut())
+    sync(teacher.dataFolder, dataFolder, `my-labs/${id}/handed-out`)
+    sync(dataFolder, teacher.dataFolder, 'my-labs')
+    const [path] = versionPathsIn(join(teacher.dataFolder, 'my-labs', id))
+    copyFileSync(path!, path!.replace('.json', ' (1).json'))
+    for (const student of [early, late]) await student.solve()
+    for (const api of [teacher.api, other]) {
+      expect((await api['handouts.state'](id)).handedOut).toHaveLength(2)
+      for (const student of [early, late])
+        expect(pointsOf(await api['labs.grade'](await student.submit()))).toEqual(fullPoints)
+      await expect(api['editor.delete'](id)).rejects.toThrow(/handed it out/)
+    }
+  })
+
+  test('a student goes on with the corrected handout that she has opened on her other computer', async () => {
+    const teacher = await teacherWith(homeworkLab())
+    const student = await studentWith(await teacher.handOut())
+    await student.solve()
+    const { api: other, dataFolder } = await startHost()
+    const work = ['labs', 'labs.json', 'lab-work', 'lab-revisions']
+    sync(student.dataFolder, dataFolder, ...work)
+    teacher.edit(longer)
+    await other['labs.openFile'](await teacher.handOut())
+    sync(dataFolder, student.dataFolder, ...work)
+    await student.api['labs.answer'](id, 'count', 40)
+    const { hash, steps } = await other['labs.open'](id)
+    expect((steps[1] as ExperimentStep).experiment.durationSeconds).toBe(3)
+    expect((await student.api['labs.open'](id)).hash).toBe(hash)
+    await student.solveTask()
+    expect(pointsOf(await teacher.api['labs.grade'](await student.submit()))).toEqual(fullPoints)
+  })
+})
+
 describe('bad input', () => {
   test('a task that fails its trial is handed out only without points', async () => {
     const idle = { experiment: { ...task.experiment, nodes: 5 } }
@@ -343,6 +395,47 @@ describe('bad input', () => {
     expect((await teacher.api['handouts.state'](id)).handedOut).toEqual([])
     teacher.edit(changed(homeworkLab(), 'task', { ...idle, points: 0 }))
     expect((await teacher.api['handouts.make'](id, 'practice')).file).not.toBeNull()
+  })
+
+  test.each([0, 1])(
+    'if version %i is damaged, the other grades, the cause is named, and a copy repairs it',
+    async (damaged) => {
+      const teacher = await teacherWith(homeworkLab())
+      const files = [await teacher.handOut()]
+      teacher.edit(changed(homeworkLab(), 'task', { experiment: { ...task.experiment, durationSeconds: 3 } }))
+      files.push(await teacher.handOut())
+      const copy = await teacher.api['handouts.teacherCopy'](id)
+      const student = await studentWith(files[1 - damaged]!)
+      await student.solve()
+      const graded = async () => teacher.api['labs.grade'](await student.submit())
+      const path = versionPathsIn(join(teacher.dataFolder, 'my-labs', id))[damaged]!
+      await graded()
+      writeFileSync(path, '{')
+      const grade = await graded()
+      expect(pointsOf(grade)).toEqual(fullPoints)
+      for (const said of [
+        grade.remarks,
+        await teacher.api['handouts.state'](id),
+        await teacher.api['editor.list'](),
+      ])
+        expect(JSON.stringify(said)).toContain(basename(path))
+      await teacher.api['labs.openFile'](copy)
+      expect((await graded()).remarks.map(({ key }) => key)).toEqual(
+        damaged ? ['grades.gradedByFormerTask'] : [],
+      )
+    },
+  )
+
+  test('a run of an hour is refused as a task, and no lab is made', async () => {
+    const { api } = await startHost()
+    const quiet = {
+      durationSeconds: 3_600,
+      recording: 'light',
+      workload: { ...textbookCluster('two-phase-commit').workload, ratePerSecond: 0.1 },
+    }
+    const run = await crashedRun(api, 'two-phase-commit', quiet)
+    await expect(api['editor.add'](null, { kind: 'run', run }, 'en')).rejects.toThrow(/60 minutes/)
+    expect(await api['editor.list']()).toEqual([])
   })
 
   test('a picture of 20 MB is refused by its name', async () => {

@@ -5,8 +5,10 @@ import { Play } from '../../../../src/core/board/play.ts'
 import { puzzleOfPlay } from '../../../../src/core/board/puzzle-of-play.ts'
 import { defaultGiven } from '../../../../src/core/lab/board/given-state.ts'
 import { homeOf, startOfPlay } from '../../../../src/core/lab/board/saved-play.ts'
-import type { BoardStep } from '../../../../src/core/lab/editing/board-task.ts'
+import { conditionKey, endingAtWin, type BoardStep } from '../../../../src/core/lab/editing/board-task.ts'
 import type { EditedStep } from '../../../../src/core/lab/editing/edited-lab.ts'
+import { gapsOf } from '../../../../src/core/lab/editing/gaps.ts'
+import { isShortcut } from '../../../../src/core/lab/editing/goals.ts'
 import { isSame } from '../../../../src/core/lab/editing/merged-lab.ts'
 import { stepFrom } from '../../../../src/host/labs/editor/new-steps.ts'
 import { revisionOf } from '../../../../src/host/plays/plays-api.ts'
@@ -17,14 +19,15 @@ import { checked, trialOf } from './edited-labs.ts'
 const plays = playFiles().flatMap((file) => file.plays.map(({ entry, play }) => ({ id: entry.id, play })))
 const freePlays = plays.filter(({ play }) => play.kind === 'free')
 
-/** Ticks the first goal, and takes the offer to end the solution at its win. */
+/** Ticks the first such goal in place of the default one. */
 async function finished(step: EditedStep, wanted: object = {}): Promise<BoardStep | null> {
   const made = step as BoardStep
   const offered = (await trialOf(made)).board!.goals
-  const goals = offered.filter((goal) => isSame({ ...goal, ...wanted }, goal))
-  if (goals.length === 0) return null
-  const ticked = { ...made, goal: [{ ...goals[0]!, label: { en: goals[0]!.label.en } }] }
-  return { ...ticked, solution: made.solution!.slice(0, (await trialOf(ticked)).board!.winCount!) }
+  const goal = offered.find(({ condition }) => isSame({ ...condition, ...wanted }, condition))
+  if (goal === undefined) return null
+  return endingAtWin({ ...made, goal: [{ ...goal.condition, label: { en: goal.condition.label.en } }] }, [
+    goal,
+  ])
 }
 
 test.each(freePlays)('random moves on $id reach the same position in their puzzle', ({ id, play }) => {
@@ -94,11 +97,45 @@ test('moves after an exam’s acceptors become a puzzle whose goal is the value 
   const given = defaultGiven('paxos-acceptors')
   const { play } = await revisionOf('paxos-acceptors', null, given)
   const state = { ...homeOf(play), moves: ['request new', 'deliver all'] }
-  const step = (await finished(stepFrom({ kind: 'board', play, state, given }, ['en'])))!
+  const step = (await finished(stepFrom({ kind: 'board', play, state, given }, ['en']), {
+    where: { value: '"Y"' },
+  }))!
   // The first two promises report X in ballot 1 and Y in ballot 2.
   expect(step.goal).toMatchObject([{ kind: 'fact', fact: 'chosen', where: { value: '"Y"' } }])
   expect((await trialOf(step)).works).toBe(true)
   expect((await checked(step)).problems).toEqual([])
+})
+
+test('a board’s task starts as working, with a goal that names no value, and keeps the moves after its win', async () => {
+  const play = findPlay('paxos-second')
+  const state = { ...startOfPlay, step: play.script.length - 1 }
+  const made = stepFrom({ kind: 'board', play, state }, ['en']) as BoardStep
+  expect(gapsOf(made)).toEqual(['text'])
+  expect(made.goal).toHaveLength(1)
+  expect(JSON.stringify([made.goal, made.title])).not.toMatch(/"A/)
+  expect(made.laterMoves).not.toEqual(undefined)
+  const { works, board } = await trialOf(made)
+  expect(works).toBe(true)
+  expect((await checked(made)).problems).toEqual([])
+  expect(board!.goals.map(({ condition }) => condition.label.en)).toContain('n2 learns a value')
+  for (const { condition } of board!.goals)
+    expect((await trialOf((await finished(made, condition))!)).works, condition.label.en).toBe(true)
+})
+
+test('a board that blind play wins gets a further goal that it misses', async () => {
+  const given = 'S1 (down): 1 2 4\nS2: 1 2\nS3: 1 2\nS4: 1\nS5: 1 3'
+  const { play } = await revisionOf('raft-logs', null, given)
+  const moves = ['fire n2 election', 'deliver all', 'fire n3 election', 'deliver all']
+  const made = stepFrom({ kind: 'board', play, state: { ...homeOf(play), moves }, given }, ['en'])
+  const easy = (await finished(made, { kind: 'noted', node: 'n2' }))!
+  const { rows, board } = await trialOf(easy)
+  expect(rows.some(isShortcut)).toBe(true)
+  const goal = [...easy.goal, { ...board!.harder!, label: { en: 'Harder' } }]
+  const reached = board!.goals.filter(({ condition }) =>
+    goal.some((one) => conditionKey(one) === conditionKey(condition)),
+  )
+  const mended = await trialOf(endingAtWin({ ...easy, goal }, reached))
+  expect([mended.works, mended.rows.filter(isShortcut)]).toEqual([true, []])
 })
 
 test('a given state without moves becomes its own question', async () => {

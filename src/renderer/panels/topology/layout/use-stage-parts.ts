@@ -2,6 +2,7 @@
 import { computed, type ComputedRef, type Ref } from 'vue'
 import type { Box } from '../../../../core/diagram/geometry.ts'
 import { stable } from '../../../kit/stable.ts'
+import { useLabs } from '../../../stores/library/labs.ts'
 import { useDemonstration } from '../../../stores/run/cluster/demonstration.ts'
 import { useWorkbench } from '../../../stores/run/workbench.ts'
 import { useNavigation } from '../../../stores/ui/navigation.ts'
@@ -25,10 +26,14 @@ export function useStageParts(
   const workbench = useWorkbench()
   const navigation = useNavigation()
   const demonstration = useDemonstration()
+  const labs = useLabs()
 
   const isTaught = computed(() => navigation.runAccess === 'guided' || demonstration.shown !== null)
   // The leader has a permanent Crash button while the cluster is healthy, and always in a lab.
-  const offersCrash = computed(() => workbench.faults.length === 0 || navigation.runAccess === 'guided')
+  // In homework it would be a hint.
+  const offersCrash = computed(() =>
+    navigation.runAccess === 'guided' ? !labs.isHomework : workbench.faults.length === 0,
+  )
   const wallButtons = computed(() => wallButtonBoxes(layout.value))
   const placed = computed(() =>
     placeParts(looks.value, layout.value, { offersCrash: offersCrash.value, wallButtons: wallButtons.value }),

@@ -113,7 +113,7 @@ onBeforeUnmount(() => edits.store())
       <button class="button" type="button" @click="navigation.go({ view: 'class' })">
         {{ t('labs.grade') }}
       </button>
-      <HandOutDialog :lab="lab" :edits="edits" />
+      <HandOutDialog :lab="lab" :edits="edits" :trial-of="trials.of" />
       <p v-if="edits.state.problem !== null" class="problem" role="alert">
         {{ t('labEditor.notSaved', { problem: edits.state.problem }) }}
         <button class="button" type="button" @click="edits.store()">{{ t('app.tryAgain') }}</button>

@@ -13,7 +13,7 @@ import {
 import { computed, ref, shallowRef, watch } from 'vue'
 import type { EditedLabProblem } from '../../../../contract/lab-editor.ts'
 import { handoutKinds, type HandoutKind } from '../../../../contract/lab-package.ts'
-import type { EditedLab } from '../../../../core/lab/editing/edited-lab.ts'
+import { isTask, type EditedLab } from '../../../../core/lab/editing/edited-lab.ts'
 import { gapsOf } from '../../../../core/lab/editing/gaps.ts'
 import { textFor } from '../../../../core/text/catalogue-text.ts'
 import { apiClient } from '../../../api/api-client.ts'
@@ -25,8 +25,10 @@ import { useQuery } from '../../../stores/host/use-query.ts'
 import { useNotices } from '../../../stores/ui/notices.ts'
 import { useSaveFile } from '../../../stores/ui/use-save-file.ts'
 import type { LabEdits } from './editing/lab-edits.ts'
+import { shortcutWarning } from './tasks/trial-text.ts'
+import type { Trials } from './tasks/use-trials.ts'
 
-const { lab, edits } = defineProps<{ lab: EditedLab; edits: LabEdits }>()
+const { lab, edits, trialOf } = defineProps<{ lab: EditedLab; edits: LabEdits; trialOf: Trials['of'] }>()
 const [notices, saveFile] = [useNotices(), useSaveFile()]
 
 const isOpen = ref(false)
@@ -41,6 +43,16 @@ const history = computed(() => {
   const date = new Date(last.madeAt).toLocaleDateString(currentLanguage.value, { dateStyle: 'long' })
   return t('handout.history', { count: handedOut.length, date })
 })
+const warnings = computed(() =>
+  lab.steps.flatMap((step, index) => {
+    const problem = isTask(step) ? shortcutWarning(trialOf(step)) : null
+    return problem === null ? [] : t('handout.inStep', { number: index + 1, problem })
+  }),
+)
+/** A warning may still come. */
+const isTrying = computed(() =>
+  lab.steps.some((step) => isTask(step) && trialOf(step)?.isDone !== true && trialOf(step)?.works !== false),
+)
 watch(isOpen, () => {
   problems.value = []
   void edits.store()
@@ -106,6 +118,12 @@ function textOf({ step, problem }: Omit<EditedLabProblem, 'path'>): string {
           </label>
         </div>
         <p class="readable">{{ t(`handout.readable.${kind}`) }}</p>
+        <div v-if="warnings.length > 0" class="warnings" role="status" data-testid="shortcuts">
+          <strong>{{ t('handout.shortcuts') }}</strong>
+          <ul>
+            <li v-for="warning in warnings" :key="warning">{{ warning }}</li>
+          </ul>
+        </div>
         <div v-if="problems.length > 0" class="problems" role="alert">
           <strong>{{ t('handout.refused') }}</strong>
           <ul>
@@ -117,7 +135,7 @@ function textOf({ step, problem }: Omit<EditedLabProblem, 'path'>): string {
             <Icon name="save" />{{ t('handout.save') }}
           </button>
           <DialogClose class="button">{{ t('handout.close') }}</DialogClose>
-          <span class="soft" role="status">{{ isBusy ? t('handout.trying') : '' }}</span>
+          <span class="soft" role="status">{{ isBusy || isTrying ? t('handout.trying') : '' }}</span>
         </p>
         <section class="copy flex-column">
           <h3>{{ t('handout.copy') }}</h3>
@@ -125,6 +143,9 @@ function textOf({ step, problem }: Omit<EditedLabProblem, 'path'>): string {
           <p v-if="history">
             {{ history }}
             <template v-if="state.data.value?.hasUnappliedEdits">{{ t('handout.unapplied') }}</template>
+          </p>
+          <p v-if="state.data.value?.versionProblem" class="wrong">
+            {{ t('myLabs.damagedVersion', { problem: localize(state.data.value.versionProblem) }) }}
           </p>
           <ReadFailure :error="state.error.value" />
           <p class="button-row">
@@ -175,11 +196,16 @@ function textOf({ step, problem }: Omit<EditedLabProblem, 'path'>): string {
 }
 
 .readable,
+.warnings,
 .problems {
   padding: 8px 12px;
   border: 1px solid var(--line);
   border-radius: 4px;
   overflow-wrap: anywhere;
+}
+
+.warnings strong {
+  color: var(--unknown);
 }
 
 .problems strong {

@@ -2,6 +2,7 @@
 /** The labs that the user writes. A student has none, and sees nothing of it. */
 import { shallowRef } from 'vue'
 import type { MyLab } from '../../../../contract/lab-editor.ts'
+import { apiClient } from '../../../api/api-client.ts'
 import ActionMenu from '../../../kit/ActionMenu.vue'
 import Icon from '../../../kit/Icon.vue'
 import { localize, t } from '../../../kit/text/text.ts'
@@ -9,14 +10,20 @@ import LabChoiceDialog from '../../../panels/labs/LabChoiceDialog.vue'
 import { titleOf, useMyLabs } from '../../../stores/actions/use-my-labs.ts'
 import { useQuery } from '../../../stores/host/use-query.ts'
 import { useNavigation } from '../../../stores/ui/navigation.ts'
+import { useNotices } from '../../../stores/ui/notices.ts'
+import { useSaveFile } from '../../../stores/ui/use-save-file.ts'
 
-const [myLabs, navigation] = [useMyLabs(), useNavigation()]
+const [myLabs, navigation, notices, saveFile] = [useMyLabs(), useNavigation(), useNotices(), useSaveFile()]
 /** The lab that waits for the user to confirm its deletion. */
 const doomed = shallowRef<MyLab | null>(null)
 
 function confirm(): void {
-  void myLabs.remove(doomed.value!)
+  void myLabs.remove(doomed.value!, true)
   doomed.value = null
+}
+
+function saveCopy({ id }: MyLab): void {
+  void notices.attempt(async () => saveFile(await apiClient().request('handouts.teacherCopy', id)))
 }
 
 const { data: labs } = useQuery('editor.list', () => [], { revision: () => myLabs.revision })
@@ -63,6 +70,7 @@ const { data: labs } = useQuery('editor.list', () => [], { revision: () => myLab
       :labs="[]"
       @close="doomed = null"
     >
+      <button class="button" type="button" @click="saveCopy(doomed)">{{ t('myLabs.saveCopy') }}</button>
       <button class="button" type="button" @click="confirm">{{ t('myLabs.deleteAnyway') }}</button>
     </LabChoiceDialog>
   </section>

@@ -14,7 +14,13 @@ import {
 import { withDrawnFormulas } from '../../../../core/lab/editing/dollar-formulas.ts'
 import { isSame } from '../../../../core/lab/editing/merged-lab.ts'
 import { gapsOf } from '../../../../core/lab/editing/gaps.ts'
-import { isSubject, mayBeAbout } from '../../../../core/lab/editing/step-edits.ts'
+import {
+  earlierSubjectIndex,
+  isSubject,
+  mayBeAbout,
+  withPicture,
+  withSubject,
+} from '../../../../core/lab/editing/step-edits.ts'
 import { labFormat, labStepsMax } from '../../../../core/lab/lab.ts'
 import ActionMenu from '../../../kit/ActionMenu.vue'
 import { t } from '../../../kit/text/text.ts'
@@ -33,7 +39,8 @@ const { step } = defineProps<{
   problems: readonly EditedLabProblem[]
   trial: Trial | undefined
 }>()
-const { lab, read, typed, typedOptional, setStep, replaceStep, add, move, remove, upgrade } = useLabEditing()
+const { lab, read, typed, typedOptional, setLab, setStep, replaceStep, add, move, remove, upgrade } =
+  useLabEditing()
 const [mainField, hintField] = [useTemplateRef('main'), useTemplateRef('hint')]
 const form = computed(() => formOf(step))
 const textKey = computed(() => mainTextKey(step))
@@ -54,6 +61,7 @@ const drawn = computed(() => {
   const changed = withMembers(step, { ...(Object.fromEntries(texts) as object), options })
   return isSame(changed, step) ? null : changed
 })
+const shownIndex = computed(() => earlierSubjectIndex(lab.value, step))
 const wantsHint = ref(false)
 
 const actions = computed(() => {
@@ -117,12 +125,18 @@ onMounted(() => gapsOf(step).includes('text') && mainField.value?.focus())
         {{ t('labEditor.drawDollars') }}
       </button>
     </p>
+    <p v-if="shownIndex !== -1" class="wrapping-row" role="status">
+      {{ t('labEditor.predictionLate', { number: shownIndex + 1 }) }}
+      <button class="button" type="button" @click="move(step, shownIndex)">
+        {{ t('labEditor.movePrediction') }}
+      </button>
+    </p>
     <ProblemList :problems="problems" />
     <MarkdownField
       v-if="step.picture"
       :label="t('labEditor.field.picture')"
       :value="read(step.picture)"
-      @typed="setStep(step, { picture: typedOptional(step.picture, $event) }, 'picture')"
+      @typed="replaceStep(withPicture(step, typedOptional(step.picture, $event)), 'picture')"
     />
     <ChoiceForm v-if="form === 'choice'" :step="step" />
     <NumberForm v-else-if="form === 'number'" :step="step" />
@@ -142,7 +156,7 @@ onMounted(() => gapsOf(step).includes('text') && mainField.value?.focus())
       <select
         class="grow"
         :value="step.about ?? ''"
-        @change="setStep(step, { about: ($event.target as HTMLSelectElement).value || undefined })"
+        @change="setLab(withSubject(lab, step, ($event.target as HTMLSelectElement).value || undefined))"
       >
         <option value="">{{ t('labEditor.aboutNone') }}</option>
         <option v-for="subject in subjects" :key="subject.id" :value="subject.id">

@@ -47,7 +47,7 @@ watch(
   <div ref="root">
     <Prose :text="step.text[currentLanguage]" />
     <LabSettings :free="step.free" />
-    <LabSection :title="t('goals.title')">
+    <LabSection v-if="step.checks.length > 0 || goals.length > 0 || error" :title="t('goals.title')">
       <LabRestartTasks v-if="restartChecksOf(step).length > 0" :step="step" :goals="goals" />
       <template v-else>
         <LabGoals :goals="goals.map(localizedGoal)" />

@@ -11,7 +11,7 @@ import {
   type EditedText,
 } from '../../../../../core/lab/editing/edited-lab.ts'
 import { mergedLab } from '../../../../../core/lab/editing/merged-lab.ts'
-import { withStep, withStepAt, withoutStep } from '../../../../../core/lab/editing/step-edits.ts'
+import { withNewStep, withStep, withStepAt, withoutStep } from '../../../../../core/lab/editing/step-edits.ts'
 import type { Language } from '../../../../../core/text/language.ts'
 import { apiClient } from '../../../../api/api-client.ts'
 import { proseImages } from '../../../../kit/prose/prose-images.ts'
@@ -40,7 +40,7 @@ export interface LabEditing {
   readonly replaceStep: (step: EditedStep, field?: string) => void
   /** Raises the lab to the newest format. Errors are shown as notices. */
   readonly upgrade: () => Promise<boolean>
-  /** Adds a step after the open one, and opens it. */
+  /** Adds a step beside the open one, and opens it. */
   readonly add: (step: EditedStep) => void
   readonly move: (step: EditedStep, index: number) => void
   readonly remove: (step: EditedStep) => void
@@ -92,8 +92,7 @@ export function provideLabEditing(edits: LabEdits, given: OpenedLab['images']): 
         change(mergedLab(before, lab.value, upgraded))
       }),
     add(added) {
-      const { steps } = lab.value
-      change(withStepAt(lab.value, added, step.value === null ? steps.length : steps.indexOf(step.value) + 1))
+      change(withNewStep(lab.value, added, step.value))
       open(added.id)
     },
     move(moved, index) {

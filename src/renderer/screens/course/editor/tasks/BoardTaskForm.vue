@@ -12,12 +12,7 @@ import {
   type BoardStep,
   type EditedGoal,
 } from '../../../../../core/lab/editing/board-task.ts'
-import {
-  isBlank,
-  languagesOf,
-  withMembers,
-  type EditedStep,
-} from '../../../../../core/lab/editing/edited-lab.ts'
+import { withMembers, type EditedStep } from '../../../../../core/lab/editing/edited-lab.ts'
 import { isSame } from '../../../../../core/lab/editing/merged-lab.ts'
 import { protocolInfoOf } from '../../../../../core/protocol/protocol-info-of.ts'
 import LoadingNote from '../../../../kit/LoadingNote.vue'
@@ -27,6 +22,7 @@ import ClusterBoard from '../../../../panels/board/ClusterBoard.vue'
 import InlineNumber from '../editing/InlineNumber.vue'
 import MarkdownField from '../editing/MarkdownField.vue'
 import { useLabEditing } from '../editing/use-lab-editing.ts'
+import { goalInLab, withBoardGoals } from './board-edits.ts'
 
 const defaultSpareMoves = 2
 const firstCount = 5
@@ -49,12 +45,10 @@ const moves = computed(() =>
 )
 const goals = computed(() => {
   const ticked = task.value.goal
-  const offered = (tried?.goals ?? []).map((condition): EditedGoal => {
-    const label = Object.fromEntries(
-      languagesOf(lab.value).map((language) => [language, condition.label[language]]),
-    )
-    return ticked.find((own) => conditionKey(own) === conditionKey(condition)) ?? { ...condition, label }
-  })
+  const offered = (tried?.goals ?? []).map(
+    ({ condition }) =>
+      ticked.find((own) => conditionKey(own) === conditionKey(condition)) ?? goalInLab(condition, lab.value),
+  )
   const shown = offered.filter((goal, place) => showsAll.value || place < firstCount || ticked.includes(goal))
   return [...ticked.filter((own) => !offered.includes(own)), ...shown]
 })
@@ -63,17 +57,16 @@ function setLine(count: number): void {
   replaceStep(withOpening(task.value, Math.min(count, opening.value.length + solution.value.length - 1)))
 }
 
-/** The title names the first goal, until the author writes her own. */
 function toggle(goal: EditedGoal): void {
-  const { goal: before, title } = task.value
+  const { goal: before } = task.value
   const after = before.includes(goal) ? before.filter((other) => other !== goal) : [...before, goal]
-  const isOwnTitle = !isBlank(title) && !isSame(title, before[0]?.label)
-  setStep(task.value, { goal: after, title: isOwnTitle ? title : (after[0]?.label ?? typed(undefined, '')) })
+  replaceStep(withBoardGoals(task.value, after, tried, lab.value))
 }
 
 /** What the goal checks, whatever students read. */
 function nameOf(goal: EditedGoal): string {
-  return read((tried?.goals.find((offered) => conditionKey(offered) === conditionKey(goal)) ?? goal).label)
+  const offered = tried?.goals.find(({ condition }) => conditionKey(condition) === conditionKey(goal))
+  return read((offered?.condition ?? goal).label)
 }
 
 function reword(goal: EditedGoal, words: string): void {

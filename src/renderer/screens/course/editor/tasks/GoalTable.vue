@@ -84,17 +84,20 @@ function setRelation(row: Row, relation: string): void {
   <section>
     <div class="wrapping-row">
       <h3>{{ t('labEditor.goals') }}</h3>
-      <span class="soft grow">{{ !isCompared ? '' : t(`labEditor.goalsAbout.${mode}`) }}</span>
+      <span class="soft grow">{{
+        !isCompared && mode !== 'watched' ? '' : t(`labEditor.goalsAbout.${mode}`)
+      }}</span>
       <button class="text-link" type="button" :aria-expanded="showsAll" @click="showsAll = !showsAll">
         {{ t(showsAll ? 'labEditor.fewerGoals' : 'labEditor.allGoals') }}
       </button>
     </div>
     <LoadingNote v-if="!tried?.goals.length" class="waiting" />
-    <table v-else data-testid="goals">
+    <table v-else :class="{ repeated: task.recorded }" data-testid="goals">
       <thead>
         <tr>
           <th scope="col">{{ t('labEditor.goal') }}</th>
           <th scope="col">{{ t('labEditor.yourRun') }}</th>
+          <th v-if="task.recorded" scope="col">{{ t('labEditor.repeat') }}</th>
           <th v-if="isCompared" scope="col">{{ t(`labEditor.without.${mode}`) }}</th>
         </tr>
       </thead>
@@ -133,6 +136,9 @@ function setRelation(row: Row, relation: string): void {
               </template>
             </div>
           </td>
+          <td v-if="task.recorded" :class="{ changed: isCompared && row.choice?.isChanged }">
+            {{ row.choice && valueText(row.check, row.choice.recorded ?? null) }}
+          </td>
           <td :class="{ changed: isCompared && row.choice?.isChanged }">
             {{ row.choice && valueText(row.check, row.choice.own) }}
           </td>
@@ -161,6 +167,10 @@ td {
 
 th + th {
   width: 20%;
+}
+
+.repeated th + th {
+  width: 15%;
 }
 
 .wrapping-row {

@@ -40,7 +40,7 @@ const setDriver = (driver: RunStep['experiment']['driver']): void =>
   <template v-if="task">
     <section>
       <div class="head wrapping-row">
-        <h3>{{ t('labEditor.yourRun') }}</h3>
+        <h3>{{ t(task.recorded ? 'labEditor.row.solution' : 'labEditor.yourRun') }}</h3>
         <span class="soft grow">{{
           t('labEditor.cluster', {
             protocol: t(protocolInfoOf(task.experiment).title),
@@ -57,7 +57,7 @@ const setDriver = (driver: RunStep['experiment']['driver']): void =>
         </button>
       </div>
       <RunTimeline :task="task" :lanes="trial?.run?.lanes ?? []" />
-      <p v-if="isLive" class="small soft">{{ t('labEditor.repeated') }}</p>
+      <p v-if="task.recorded" class="small soft">{{ t('labEditor.repeated') }}</p>
     </section>
     <section class="flex-column offer">
       <div class="wrapping-row">

@@ -3,25 +3,20 @@
 import { computed } from 'vue'
 import type { Trial, TrialRowView } from '../../../../../contract/lab-editor.ts'
 import type { BoardStep } from '../../../../../core/lab/editing/board-task.ts'
-import { formOf, type EditedStep } from '../../../../../core/lab/editing/edited-lab.ts'
+import type { EditedStep } from '../../../../../core/lab/editing/edited-lab.ts'
 import { gapsOf } from '../../../../../core/lab/editing/gaps.ts'
-import { betterGoals, goalKey } from '../../../../../core/lab/editing/goals.ts'
-import { changed } from '../../../../../core/lab/editing/run-task.ts'
-import { labFormat } from '../../../../../core/lab/lab.ts'
+import { meets, unrepeatedGoals } from '../../../../../core/lab/editing/goals.ts'
+import type { RunStep } from '../../../../../core/lab/editing/run-task.ts'
 import Icon from '../../../../kit/Icon.vue'
 import { localize, t } from '../../../../kit/text/text.ts'
+import { useNavigation } from '../../../../stores/ui/navigation.ts'
 import { useLabEditing } from '../editing/use-lab-editing.ts'
-import { completeTask, goalTitle, useTrialRunOpener, withGoals } from './run-edits.ts'
-import { settingName, settingValueName } from './setting-names.ts'
-
-interface Remedy {
-  readonly text: string
-  readonly button: string
-  readonly step: EditedStep
-}
+import { remediesFor, surplusOf } from './remedies.ts'
+import { goalTitle, useTrialRunOpener, valueText } from './run-edits.ts'
+import { rowTitle, shortcutWarning } from './trial-text.ts'
 
 const { step, trial } = defineProps<{ step: EditedStep; trial: Trial | undefined }>()
-const [{ lab, replaceStep }, openRun] = [useLabEditing(), useTrialRunOpener()]
+const [{ lab, replaceStep }, openRun, navigation] = [useLabEditing(), useTrialRunOpener(), useNavigation()]
 const lacking = computed(() => gapsOf(step).find((gap) => gap === 'setting' || gap === 'goal'))
 const state = computed(() => {
   if (lacking.value !== undefined) return 'open'
@@ -30,17 +25,16 @@ const state = computed(() => {
 const wrongRow = computed(() => trial?.rows.find(({ isWrong }) => isWrong))
 const rows = computed(() => (lacking.value === undefined ? (trial?.rows ?? []) : []))
 const seedCount = computed(() => rows.value[0]?.count ?? 0)
-/** The number of the solution's moves that follow its win. */
-const surplus = computed(() => {
-  const { winCount = null } = trial?.board ?? {}
-  return winCount === null || winCount === 0 ? 0 : ((step as BoardStep).solution?.length ?? 0) - winCount
-})
-
-/** The rows that are not judged, and that a student who guesses would mostly pass with. */
-const otherWins = computed(() =>
-  state.value === 'yes'
-    ? rows.value.filter((row) => row.expects === null && 2 * row.passedCount >= row.count)
-    : [],
+const surplus = computed(() => (trial?.board ? surplusOf(step as BoardStep, trial.board) : 0))
+const warning = computed(() => (state.value === 'yes' ? shortcutWarning(trial) : null))
+const unrepeated = computed(() =>
+  unrepeatedGoals((step as RunStep).checks, trial?.run?.goals ?? []).map(({ goal, recorded, own }) =>
+    t(meets(goal, recorded) ? 'labEditor.unrepeated.met' : 'labEditor.unrepeated.missed', {
+      goal: goalTitle(goal, trial!.run!),
+      recorded: valueText(goal, recorded),
+      repeated: valueText(goal, own),
+    }),
+  ),
 )
 
 const sentence = computed(() => {
@@ -48,6 +42,7 @@ const sentence = computed(() => {
   if (state.value === 'trying') return ''
   const { problem, board } = trial!
   if (state.value === 'yes') {
+    if ((step as RunStep).watched && step.checks?.length === 0) return t('labEditor.works.withoutGoals')
     const kind = board ? 'board' : rows.value.length === 1 ? 'watched' : 'run'
     return t(`labEditor.works.${kind}`, { count: seedCount.value })
   }
@@ -65,51 +60,9 @@ const sentence = computed(() => {
   return t(`labEditor.fails.${key}`, { passedCount, count, reason: localize(reason!) })
 })
 
-const remedies = computed((): Remedy[] => {
-  if (state.value !== 'no') return []
-  const remedy = (name: string, mended: EditedStep, values = {}): Remedy[] => [
-    {
-      text: t(`labEditor.remedy.${name}`, values),
-      button: t(`labEditor.remedyButton.${name}`, values),
-      step: mended,
-    },
-  ]
-  if (surplus.value > 0) {
-    const shortened: BoardStep = {
-      ...(step as BoardStep),
-      solution: (step as BoardStep).solution!.slice(0, -surplus.value),
-    }
-    return remedy('shorten', shortened)
-  }
-  const [run, task] = [trial!.run, formOf(step) === 'run' ? completeTask(step, trial) : null]
-  if (run === undefined || task === null || lab.value.format < labFormat) return []
-  const better = betterGoals(task.checks, run.missedGoals, run.goals)
-  const isOwnGoal =
-    better !== null &&
-    task.checks.every((check) => better.checks.some((one) => goalKey(one) === goalKey(check)))
-  const seeds = run.goodSeeds
-  const isLuck = task.perStudent === true && seeds.length > 1 && seeds.length < seedCount.value
-  return [
-    ...(isLuck ? remedy('seeds', changed(task, { seeds }), { count: seeds.length }) : []),
-    ...(better
-      ? remedy(isOwnGoal ? 'goal' : 'otherGoal', withGoals(task, better.checks), {
-          goal: goalTitle(better.goal, run),
-        })
-      : []),
-    ...(wrongRow.value?.kind === 'late' ? remedy('quick', changed(task, { quick: true })) : []),
-  ]
-})
-
-function titleOf({ kind, title, setting, example: { protocol } }: TrialRowView): string {
-  if (setting !== undefined && /^(nodes|config\.)/.test(setting.path)) {
-    const { path, value } = setting
-    return t('text.setting', {
-      title: settingName(protocol, path),
-      value: settingValueName(protocol, path, value),
-    })
-  }
-  return kind === 'solution' || kind === 'late' ? t(`labEditor.row.${kind}`) : localize(title)
-}
+const remedies = computed(() =>
+  trial && lacking.value === undefined ? remediesFor(step, trial, lab.value) : [],
+)
 
 function resultOf({ passedCount, count }: TrialRowView): string {
   return count === 1
@@ -122,21 +75,28 @@ function resultOf({ passedCount, count }: TrialRowView): string {
   <div class="trial" data-testid="trial" :data-state="state" :aria-busy="trial?.isDone !== true">
     <h2>{{ t('labEditor.trial') }}</h2>
     <div role="status">
-      <p class="verdict inline-row" :class="otherWins.length > 0 ? 'but' : state">
+      <p class="verdict inline-row" :class="warning ? 'but' : state">
         <Icon :name="({ yes: 'check', no: 'cross', trying: 'wait', open: 'edit' } as const)[state]" />
-        {{ t(`labEditor.verdict.${otherWins.length > 0 ? 'but' : state}`) }}
+        {{ t(`labEditor.verdict.${warning ? 'but' : state}`) }}
       </p>
       <p class="sentence">{{ sentence }}</p>
-      <p v-if="otherWins.length > 0" class="remedy" data-testid="other-wins">
-        {{
-          t(trial!.board ? 'labEditor.blindWin' : 'labEditor.otherWin', {
-            name: titleOf(otherWins[0]!),
-            count: otherWins.length - 1,
-          })
-        }}
+      <p v-if="warning" data-testid="other-wins">
+        {{ warning }}
+        <template v-if="trial!.isDone && remedies.length === 0">{{
+          t(trial!.board ? 'labEditor.noRemedy.board' : 'labEditor.noRemedy.run')
+        }}</template>
       </p>
+      <div v-if="unrepeated.length > 0" class="remedy" data-testid="unrepeated">
+        <p v-for="text in unrepeated" :key="text">{{ text }}</p>
+        <template v-if="state === 'no'">
+          <p>{{ t('labEditor.unrepeated.wayOut') }}</p>
+          <button class="button" type="button" @click="navigation.go({ view: 'workbench' })">
+            {{ t('labEditor.solve.run') }}
+          </button>
+        </template>
+      </div>
     </div>
-    <div v-for="remedy in remedies" :key="remedy.text" class="remedy">
+    <div v-for="remedy in remedies" :key="remedy.name" class="remedy" :data-remedy="remedy.name">
       <p>{{ remedy.text }}</p>
       <button class="button" type="button" @click="replaceStep(remedy.step)">{{ remedy.button }}</button>
     </div>
@@ -159,9 +119,9 @@ function resultOf({ passedCount, count }: TrialRowView): string {
                   class="text-link"
                   type="button"
                   :title="row.reason ? localize(row.reason) : undefined"
-                  @click="openRun(row.example, titleOf(row))"
+                  @click="openRun(row.example, rowTitle(row))"
                 >
-                  {{ titleOf(row) }}
+                  {{ rowTitle(row) }}
                 </button>
               </td>
               <td class="result"><Icon v-if="row.isWrong" name="cross" />{{ resultOf(row) }}</td>

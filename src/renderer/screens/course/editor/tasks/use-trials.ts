@@ -1,4 +1,4 @@
-/** Tries the lab's tasks row by row: the open one to its end, and then the others until each is judged. */
+/** Tries the lab's tasks row by row: the open one to its end, the others until each is judged, and then those to their ends. */
 import { computed, shallowReactive, type ComputedRef } from 'vue'
 import type { Trial } from '../../../../../contract/lab-editor.ts'
 import { isTask, type EditedLab, type EditedStep } from '../../../../../core/lab/editing/edited-lab.ts'
@@ -33,11 +33,12 @@ export function useTrials({ lab, step: openStep }: LabEditing): Trials {
   }
 
   function next(): [EditedLab, number] | null {
-    const open = openStep.value
+    const [open, ids] = [openStep.value, [...tasks.value.keys()]]
     const id =
       open !== null && isTask(open) && of(open)?.isDone !== true
         ? open.id
-        : [...tasks.value.keys()].find((other) => (of({ id: other })?.works ?? null) === null)
+        : (ids.find((other) => (of({ id: other })?.works ?? null) === null) ??
+          ids.find((other) => of({ id: other })?.works === true && !of({ id: other })!.isDone))
     return id === undefined ? null : [tasks.value.get(id)!.tried, of({ id })?.rows.length ?? 0]
   }
 

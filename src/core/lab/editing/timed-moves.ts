@@ -1,0 +1,70 @@
+/**
+ * An author who pauses a run and steps to an event makes her move at a time that means nothing in another run. A move that
+ * waits for that event does the same in each.
+ */
+import { pauseGapUs } from '../../driver/script.ts'
+import type { RecordedMoves } from '../../experiment/run-experiment.ts'
+import { keyMomentsOf } from '../../protocol/_parts/key-moment.ts'
+import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
+import { MomentWatch, type ReachedMoment } from '../../simulator/moment-watch.ts'
+import type { MoveRow, RecordedMeaning } from '../../trace/move-row.ts'
+import type { LabRun } from '../run/run-data.ts'
+import { goalValuesOf } from './goal-choices.ts'
+import type { GoalValues } from './goals.ts'
+
+/** A run as its author has recorded it. */
+export interface SolvedRun extends RecordedMoves {
+  readonly values: GoalValues
+  /** Its rows with the faults by hand tied to the last key moment before each, and to the last of other kinds. */
+  readonly tiedRows: readonly (readonly MoveRow[])[]
+}
+
+/** An earlier moment is not what the move has answered. */
+const reactionUsMax = 1_000_000
+const tiesMax = 3
+
+export function solvedRunOf(run: LabRun): SolvedRun {
+  const { experiment, moveRows } = run
+  const moments = momentsOf(run)
+  const ties = moveRows.map((row) => tiesOf(row, moveRows, moments))
+  const count = Math.min(tiesMax, Math.max(0, ...ties.map(({ length }) => length)))
+  const tiedRows = Array.from({ length: count }, (_, rank) =>
+    moveRows.map((row, index) => {
+      const tie = ties[index]![rank] ?? ties[index]![0]
+      return tie === undefined ? row : { ...row, meaning: { ...row.meaning, ...tie } }
+    }),
+  )
+  return { experiment, moveRows, values: goalValuesOf(run), tiedRows }
+}
+
+function momentsOf({ experiment, events }: LabRun): ReachedMoment[] {
+  const [watch, reached] = [new MomentWatch(), [] as ReachedMoment[]]
+  watch.moments = keyMomentsOf(protocolInfoOf(experiment))
+  for (const event of events) {
+    watch.observe(event, event.timeUs)
+    for (let one = watch.takeDurable(); one !== null; one = watch.takeDurable()) reached.push(one)
+  }
+  return reached.sort((a, b) => a.reachedUs - b.reachedUs)
+}
+
+/** The latest first. The moves of one pause get the same. */
+function tiesOf(
+  row: MoveRow,
+  rows: readonly MoveRow[],
+  moments: readonly ReachedMoment[],
+): RecordedMeaning[] {
+  if (row.kind !== 'fault' || !row.isManual || row.meaning?.atMoment !== undefined) return []
+  const previous = rows.findLast(({ isManual, timeUs }) => isManual && timeUs < row.timeUs - pauseGapUs)
+  const since = moments.filter(
+    ({ reachedUs }) => (previous?.timeUs ?? 0) < reachedUs && reachedUs < row.timeUs,
+  )
+  return [...Map.groupBy(since.toReversed(), ({ moment }) => moment).values()].flatMap(
+    ([last, ...earlier]) => {
+      const { moment, node, reachedUs } = last!
+      // A rare moment may come earlier in another run, so the wait begins as early as it can.
+      const afterUs = earlier.find((other) => other.node === node)?.reachedUs ?? previous?.timeUs ?? 0
+      const isRecent = row.timeUs - reachedUs <= reactionUsMax
+      return isRecent ? { atMoment: moment, momentNode: node, fromMs: (afterUs + 1) / 1000 } : []
+    },
+  )
+}
