@@ -31,7 +31,8 @@ const untilTried = { timeout: 0 }
 
 /** To look at the screens, run the test with `--update-snapshots all`. */
 async function saveScreen(app: Page, name: string): Promise<void> {
-  if (test.info().config.updateSnapshots === 'all') await app.screenshot({ path: test.info().outputPath(`${name}.png`) })
+  if (test.info().config.updateSnapshots === 'all')
+    await app.screenshot({ path: test.info().outputPath(`${name}.png`) })
 }
 
 async function primaryOf(bench: Workbench): Promise<string> {

@@ -299,7 +299,14 @@ test('The web edition hands out a teacher’s copy of several megabytes, and sho
 test('The web edition makes a task of a run, tries it, and hands it out', async ({ app }) => {
   const bench = new Workbench(app)
   const faults = [{ kind: 'crash', target: 'leader', atMs: 1_000 }]
-  const file = { name: 'Run', protocol: 'raft', nodes: 3, durationSeconds: 3, workload: { ratePerSecond: 2 }, faults }
+  const file = {
+    name: 'Run',
+    protocol: 'raft',
+    nodes: 3,
+    durationSeconds: 3,
+    workload: { ratePerSecond: 2 },
+    faults,
+  }
   const experiment = await request(app, 'experiments.parse', JSON.stringify({ ...file, driver: 'simulated' }))
   const id = await request(app, 'runs.simulate', experiment, null)
   await app.evaluate((hash) => void (location.hash = hash), `#run=${id}`)

@@ -139,7 +139,9 @@ export function goalAgainst(
       // A goal must neither turn one of the author's around, nor ask for harm that she has not asked for.
       const isFitting = asksForHarm(goal) === asksForHarm(own ?? offered)
       const isTighter = own === undefined || isWithin(goal, own)
-      if (!isFitting || !isTighter || ![...solution, ...passing].every(isMetBy)) return []
+      // A student can make more of any harm by waiting longer.
+      const isAmount = goal.kind === 'measure' && asksForHarm(goal) && (goal.min ?? 0) > 1
+      if (!isFitting || isAmount || !isTighter || ![...solution, ...passing].every(isMetBy)) return []
       const stopped = shortcuts.filter((one) => 2 * one.passing.filter(isMetBy).length < one.count)
       return { goal, stoppedCount: stopped.length, isOwn: own !== undefined }
     })

@@ -46,7 +46,10 @@ export function* runTrial(edited: EditedLab, lab: Lab): Generator<Trial> {
     runOf: step.checks.every((check) => goalKey(check) !== null) ? keptRun : runOfAttempt,
     baseline: step.against === null ? undefined : (seed) => runOfAttempt(stepAt(-2), solutionOf(-2), seed),
     onRun(run, kind, { passed }) {
-      if (kind === 'move' || kind === 'setting') return void (passed && passingRuns.push(run))
+      if (kind === 'move' || kind === 'setting') {
+        if (passed) passingRuns.push(run)
+        return
+      }
       lanes ??= lanesOf(run)
       const group = kind === 'solution' || kind === 'nothing' ? kind : kind === 'late' ? 'passing' : 'failing'
       tried[group].push(valuesOf(run))

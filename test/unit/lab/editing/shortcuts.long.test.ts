@@ -3,7 +3,12 @@ import { expect, test } from 'vitest'
 import type { Trial } from '../../../../src/contract/lab-editor.ts'
 import { gapsOf } from '../../../../src/core/lab/editing/gaps.ts'
 import { goalKey, isShortcut, type PlainGoal } from '../../../../src/core/lab/editing/goals.ts'
-import { stepFromRun, withMode, withSetting, type RunStep } from '../../../../src/core/lab/editing/run-task.ts'
+import {
+  stepFromRun,
+  withMode,
+  withSetting,
+  type RunStep,
+} from '../../../../src/core/lab/editing/run-task.ts'
 import { validExperiment } from '../../../../src/host/experiments/experiment-text.ts'
 import { workingTasks } from '../../../../src/host/labs/editor/trials.ts'
 import { text } from '../small-lab.ts'
@@ -15,7 +20,8 @@ const taskOf = (fields: object) =>
     'task',
     text,
   )
-const shortcutsOf = ({ rows }: Trial) => rows.filter(isShortcut).map(({ setting, offer }) => setting?.value ?? offer)
+const shortcutsOf = ({ rows }: Trial) =>
+  rows.filter(isShortcut).map(({ setting, offer }) => setting?.value ?? offer)
 const asynchronous = {
   protocol: 'primary-backup',
   nodes: 4,
@@ -36,15 +42,18 @@ test('a timeout’s default limit is near the solution’s figure, and a loose o
     config: { detector: 'heartbeat', intervalMs: 100, timeoutMs: 600 },
     faults: [{ kind: 'loss', links: 'all', probability: 0.35, atMs: 0 }],
   })
-  const made = { ...withSetting(withMode(lossy, 'settings')!, 'config.timeoutMs', 150, 600), seeds: [1, 2, 3] }
+  const made = {
+    ...withSetting(withMode(lossy, 'settings')!, 'config.timeoutMs', 150, 600),
+    seeds: [1, 2, 3],
+  }
   const { goal, own, without } = (await trialOf(made, true)).run!.goals.find(
     (choice) => goalKey(choice.goal) === 'falseSuspicions',
   ) as { goal: PlainGoal & { max: number }; own: number; without: number }
   expect(without).toBeGreaterThan(20 * own)
   expect(goal.max).toBeLessThanOrEqual(2 * own + 5)
-  const loose = await trialOf({ ...made, checks: [{ ...goal, max: without / 2 }] } as RunStep, true)
+  const loose = await trialOf({ ...made, checks: [{ ...goal, max: without / 2 }] }, true)
   expect(shortcutsOf(loose).filter((timeoutMs) => Number(timeoutMs) < 600)).not.toEqual([])
-  const mended = await trialOf({ ...made, checks: [loose.run!.stricter!.goal] } as RunStep, true)
+  const mended = await trialOf({ ...made, checks: [loose.run!.stricter!.goal] }, true)
   expect(mended.works).toBe(true)
   expect(shortcutsOf(mended)).toHaveLength(shortcutsOf(loose).length - loose.run!.stricter!.stoppedCount)
 })
@@ -83,7 +92,10 @@ test('a role that no node has gets no row', async () => {
 })
 
 test('a run that is only watched needs no goal, and is offered its anomaly', async () => {
-  const task = { ...taskOf(asynchronous), checks: [{ kind: 'measure', measure: 'lostWrites', min: 1 } as const] }
+  const task = {
+    ...taskOf(asynchronous),
+    checks: [{ kind: 'measure', measure: 'lostWrites', min: 1 } as const],
+  }
   const watched = { ...withMode(task, 'watched')!, seeds: [1, 2] }
   expect([watched.checks, gapsOf(watched), gapsOf({ ...task, checks: [] })]).toEqual([[], [], ['goal']])
   const trial = await trialOf(watched, true)
@@ -98,7 +110,11 @@ test('Hand out takes the editor’s word only for a task that works, and of whic
     seeds: [1],
     checks: [{ kind: 'measure', measure: 'leaderChanges', min: 1 } as const],
   }
-  const fails = { ...works, id: 'fails', checks: [{ kind: 'measure', measure: 'leaderChanges', min: 9 } as const] }
+  const fails = {
+    ...works,
+    id: 'fails',
+    checks: [{ kind: 'measure', measure: 'leaderChanges', min: 9 } as const],
+  }
   const withWrong = { ...works, id: 'wrong', wrongAttempts: [{ name: 'Nothing' }] }
   expect(await workingTasks(labWith(works, fails, withWrong), '')).toEqual(['task'])
 })

@@ -4,7 +4,12 @@ import { gapsOf } from '../../../../src/core/lab/editing/gaps.ts'
 import { withNewStep, withPicture, withSubject } from '../../../../src/core/lab/editing/step-edits.ts'
 
 const stepOf = (kind: EditedStep['kind']): EditedStep => ({ kind, id: kind })
-const [run, story, guess, essay] = [stepOf('experiment'), stepOf('story'), stepOf('prediction'), stepOf('free-text')]
+const [run, story, guess, essay] = [
+  stepOf('experiment'),
+  stepOf('story'),
+  stepOf('prediction'),
+  stepOf('free-text'),
+]
 const labOf = (...steps: EditedStep[]) => ({ format: 11, id: 'lab', title: {}, steps })
 
 test('a new prediction goes before the open run, and any other step after the open one', () => {
@@ -14,7 +19,8 @@ test('a new prediction goes before the open run, and any other step after the op
 })
 
 test('a prediction about an earlier run moves before it, and a written question stays', () => {
-  const idsAfter = (step: EditedStep) => withSubject(labOf(run, story, step), step, run.id).steps.map(({ id }) => id)
+  const idsAfter = (step: EditedStep) =>
+    withSubject(labOf(run, story, step), step, run.id).steps.map(({ id }) => id)
   expect(idsAfter(guess)).toEqual([guess.id, run.id, story.id])
   expect(idsAfter(essay)).toEqual([run.id, story.id, essay.id])
 })

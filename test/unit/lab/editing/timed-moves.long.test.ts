@@ -42,7 +42,9 @@ function steppedRun(protocol: string, isDue: (events: TraceEvent[]) => boolean) 
 const afterVotes = () =>
   steppedRun(
     'two-phase-commit',
-    (events) => events.filter((event) => event.kind === 'noted' && Reflect.get(event.note, 'vote') === 'yes').length >= 2,
+    (events) =>
+      events.filter((event) => event.kind === 'noted' && Reflect.get(event.note, 'vote') === 'yes').length >=
+      2,
   )
 
 test('a crash after two yes votes waits for a vote, and so leaves a transaction in doubt', async () => {
