@@ -39,7 +39,8 @@ export async function courseCommandsBench(report: (figure: Figure) => void): Pro
     for (const [name, line] of Object.entries(commands)) {
       const [usual, large] = [1, 10].map((size) => {
         const args = line.split(' ').map((word) => word.replace('@', inputsOf(size)))
-        return commandSeconds(rootFolder, args, [0, 2])
+        // A return exits with 1 because it leaves out those whose answers are not marked.
+        return commandSeconds(rootFolder, args, args.includes('--return') ? [1] : [0, 2])
       })
       report(growthFigure(name, usual!, large!))
     }
