@@ -64,7 +64,7 @@ const cases: [string, string, () => Files, string][] = [
     "a report's parts",
     'report a.report -o a.html',
     () => ({
-      'a.report': { ...report, parts: many(101, (i) => ({ ...report.parts[0], id: `p${i}` })) },
+      'a.report': { ...report, parts: many(101, (i) => ({ ...(report.parts[0] as object), id: `p${i}` })) },
     }),
     '100',
   ],
