@@ -124,7 +124,7 @@ for (let seed = 1; seed <= breadth(1, 10); seed++)
       return work
     }
 
-    for (let action = 0; action < 15; action++) {
+    for (let action = 0; action < breadth(8, 15); action++) {
       const [index, step] = [below(works.length), steps[below(steps.length)]!]
       if (action % 4 === 3) works[index] = await resubmit(index)
       else await mark(index, step, below(4) === 0 ? null : below(2 * maxima[step] + 1) / 2)

@@ -270,7 +270,7 @@ test('a leader that changes 500 times takes no longer to tell', async () => {
   expect(why.text.length).toBeLessThan(500)
 })
 
-test.each(Array.from({ length: breadth(15, 1_000) }, (_, i) => 500_000 + i))(
+test.each(Array.from({ length: breadth(5, 1_000) }, (_, i) => 500_000 + i))(
   'every node, count and time in the periods of random experiment %i is found in its trace',
   async (seed) => {
     expect(told(await profiled(randomExperiment(seed))).untrue).toEqual([])

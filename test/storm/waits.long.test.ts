@@ -9,7 +9,7 @@ import { lateTimeOf } from './waits/stated-share.ts'
 import { variantOf } from './waits/variants.ts'
 import { withOtherNodesNamed, withSourceLeftOut } from './waits/wrong-waits.ts'
 
-const [first = 2, count = breadth(3, 300)] = process.env.FAULTLINE_WAITS?.split(':').map(Number) ?? []
+const [first = 2, count = breadth(1, 300)] = process.env.FAULTLINE_WAITS?.split(':').map(Number) ?? []
 const seedsPerTest = 50
 
 describe.each(waitingProtocols.map((protocol) => [protocol.id, protocol] as const))('%s', (_, protocol) => {

@@ -223,7 +223,7 @@ test.each(Object.keys(storedThings))(
       await last.write(++mark)
       expect(new Set(await thing.kept()).size).toBe(count)
     })
-    await fc.assert(property, { seed: 1, numRuns: breadth(8, 60) })
+    await fc.assert(property, { seed: 1, numRuns: breadth(4, 60) })
   },
 )
 

@@ -10,11 +10,12 @@ import { gradeSubmission } from '../../../src/host/labs/grading/submission-gradi
 import { readShippedLab } from '../../../src/host/labs/labs.ts'
 import { boardOfPosition } from '../../../src/host/plays/lab-positions.ts'
 import { readPresets } from '../../../src/host/presets/presets.ts'
+import { breadth } from '../../soak.ts'
 import { acceptorsOf, logsOf } from '../board/given/given-states.ts'
 import { submissionText } from './small-lab.ts'
 
 const presets = readPresets((problem) => expect.fail(problem))
-const names = Array.from({ length: 200 }, (_, i) => `Student ${i + 1}`)
+const names = Array.from({ length: breadth(60, 200) }, (_, i) => `Student ${i + 1}`)
 
 /** A candidate needs three of five logs that are not ahead of its own. */
 function winnersOf(play: Play): string[] {
@@ -40,7 +41,7 @@ describe.each([
   const lab = readShippedLab(id, presets)
   const stepOf = (name: string) => forStudent(lab, name).steps.find(isDrawn)!
 
-  test('differs for at least 150 of 200 names, has the key of the definition, and no answer fits more than a third', () => {
+  test('differs for three of four names, has the key of the definition, and no answer fits more than a third', () => {
     const states = new Set<string>()
     const counts = new Map<string, number>()
     for (const name of names) {
@@ -54,7 +55,7 @@ describe.each([
       for (const answer of new Set([step.correct, key.join('; ')]))
         counts.set(answer, (counts.get(answer) ?? 0) + 1)
     }
-    expect(states.size).toBeGreaterThanOrEqual(150)
+    expect(states.size).toBeGreaterThanOrEqual(0.75 * names.length)
     expect(Math.max(...counts.values())).toBeLessThanOrEqual(names.length / 3)
   })
 

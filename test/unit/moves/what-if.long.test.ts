@@ -7,6 +7,7 @@ import { isRoleNote } from '../../../src/core/model/note.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
 import { protocolInfos } from '../../../src/core/protocol/protocol-infos.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
+import { breadth } from '../../soak.ts'
 import { Sandbox, simulate, type PlayedRun } from './played-sandbox.ts'
 import { whatIf } from './what-if.ts'
 
@@ -356,7 +357,7 @@ test.each(protocolInfos.map(({ id }) => id))(
   (protocol) => {
     const run = new Sandbox(protocol).wait(1500).makeSuggestedMove().wait(4000).finish()
     const meant = experimentByMeaning(run)
-    const seeds = Array.from({ length: 20 }, (_, i) => i + 1)
+    const seeds = Array.from({ length: breadth(5, 20) }, (_, i) => i + 1)
     const misses = seeds.filter((seed) => {
       const { events, moveRows } = simulate({ ...meant, seed })
       const fromUs =

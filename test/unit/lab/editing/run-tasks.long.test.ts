@@ -22,7 +22,7 @@ import { gradeSubmission } from '../../../../src/host/labs/grading/submission-gr
 import { simulateAttempt } from '../../../../src/host/labs/verification/lab-attempt.ts'
 import { resolveAttempt } from '../../../../src/host/labs/verification/lab-solutions.ts'
 import { runOfAttempt } from '../../../../src/host/labs/verification/task-trial.ts'
-import { breadth } from '../../../soak.ts'
+import { breadth, everyNth } from '../../../soak.ts'
 import { runExperiment } from '../../host/traced-run.ts'
 import { submissionText, text } from '../small-lab.ts'
 import { checked, trialOf } from './edited-labs.ts'
@@ -63,7 +63,7 @@ async function expectFullPoints(step: RunStep) {
   ])
 }
 
-describe.each(protocolInfos.map(({ id }) => id))('%s', (protocol) => {
+describe.each(everyNth(4, protocolInfos).map(({ id }) => id))('%s', (protocol) => {
   test('a random run yields a task that works, by its first goal or by the one that is suggested', async () => {
     let workingCount = 0
     for (let seed = 1; seed <= 12 && workingCount < breadth(1, 3); seed++) {
