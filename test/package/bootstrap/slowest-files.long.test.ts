@@ -13,12 +13,8 @@ test('the 20 slowest files of both runners are listed, and the tests of a browse
   clone.write('reports/unit.json', { testResults })
   clone.write('reports/e2e.json', { config: { rootDir: 'e2e' }, suites: [suite] })
   const { stdout } = await clone.run(process.execPath, ['build/bootstrap/slowest-files.ts', 'reports']).ended
-  const rows = [...stdout.matchAll(/(\d+) s +(\S+)/g)].map(([, seconds, file]) => [Number(seconds), file])
-  expect(rows).toEqual([
-    [30, expect.stringMatching(/^e2e.a\.spec\.ts$/)],
-    ...Array.from({ length: 19 }, (_, index) => [
-      24 - index,
-      expect.stringContaining(`${24 - index}.test.ts`),
-    ]),
+  expect(stdout.replaceAll('\\', '/').match(/\d+ s +\S+/g)).toEqual([
+    '30 s  e2e/a.spec.ts',
+    ...Array.from({ length: 19 }, (_, index) => `${24 - index} s  unit/${24 - index}.test.ts`),
   ])
 })
