@@ -32,7 +32,7 @@ const codeBlock = (lines: readonly string[], language = 'sh'): string =>
   ['```' + language, ...lines, '```\n'].join('\n')
 
 /** The long tier runs the pages of the main path, and only parses the commands of the others. The soak run runs all. */
-const mainPages = /^README|\/(campaigns|cli|comparing|grading|labs|reports|verdicts)\.md$/
+const mainPages = /^README|\/(campaigns|cli|comparing|grading|labs|metrics|reports|verdicts)\.md$/
 const runPages = pages.filter(({ name }) => isSoak || mainPages.test(name))
 
 // Running more documentation pages at once would starve the live clusters that their commands start.

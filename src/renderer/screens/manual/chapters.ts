@@ -21,6 +21,7 @@ const parts = {
       'reference-labs',
       'verdicts',
       'metrics',
+      'json',
       'limits',
     ],
   },
