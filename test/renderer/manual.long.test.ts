@@ -48,7 +48,9 @@ test('the chapters list every page once, and the contents say where the other do
   const { text } = pages.flatMap(({ sections }) => sections).find(({ id }) => id === repositoryPages)!
   expect(absent).toContain('ARCHITECTURE.md')
   expect(absent.filter((path) => !text.includes(path))).toEqual([])
-  expect(new Set(absent.map((path) => currentIdOf(pageNameOf(path))))).toEqual(new Set([repositoryPages]))
+  expect(new Set(absent.map((path) => currentIdOf(pageNameOf(path), pages)))).toEqual(
+    new Set([repositoryPages]),
+  )
 })
 
 test('docs/README.md has the parts, chapters and pages of the app, in the same order', () => {
@@ -69,10 +71,22 @@ const releasedIds = globSync('test/released/*/manual-sections.json').flatMap(
 )
 
 test.each(languages)('in %s, every link of a released manual leads to a heading', (language) => {
-  const ids = new Set(readManual(language).pages.flatMap(({ sections }) => sections.map(({ id }) => id)))
+  const { pages } = readManual(language)
+  const ids = new Set(pages.flatMap(({ sections }) => sections.map(({ id }) => id)))
   expect(releasedIds).toContain('cli.exit-codes')
-  expect([...new Set(releasedIds)].filter((id) => !ids.has(currentIdOf(id)))).toEqual([])
+  expect([...new Set(releasedIds)].filter((id) => !ids.has(currentIdOf(id, pages)))).toEqual([])
   expect([...movedHeadings].filter(([from, to]) => ids.has(from) || !ids.has(to))).toEqual([])
+})
+
+test('the changelog has only the newest release, whose sections keep their links', () => {
+  const { pages } = readManual('en')
+  const { markdown, sections } = pages.find(({ name }) => name === 'changelog')!
+  const whole = readFileSync('CHANGELOG.md', 'utf8')
+  const [newest, previous] = whole.match(/^## .*/gm)!
+  expect(markdown.match(/^## .*/gm)).toEqual([newest])
+  expect(whole.startsWith(markdown + previous)).toBe(true)
+  const ids = sections.map(({ id }) => id)
+  expect(ids.map((id) => currentIdOf(id, pages))).toEqual(ids)
 })
 
 test('angle brackets stay text, and a website is a link to a new window', () => {
@@ -104,6 +118,7 @@ test('an unknown page or section gives a message', async () => {
 
 test.each([
   ['disks.erasure-codes', /^Protocols.*erasure-coded/s],
+  ['changelog.corrected-in-0110', /^Changelog.*CHANGELOG\.md/s],
   ['internals.adding-a-protocol', /^Contents.*docs\/internals\.md/s],
 ])('the link to %s, which has moved, opens its successor', async (id, content) => {
   const { text, notices } = await shown(id)

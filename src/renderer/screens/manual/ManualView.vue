@@ -18,7 +18,10 @@ const reader = useTemplateRef('reader')
 const contents = useTemplateRef('contents')
 
 const id = computed(() =>
-  currentIdOf((navigation.route.view === 'manual' ? navigation.route.id : undefined) ?? firstPage),
+  currentIdOf(
+    (navigation.route.view === 'manual' ? navigation.route.id : undefined) ?? firstPage,
+    manual.content.pages,
+  ),
 )
 const page = computed(() => manual.content.pages.find(({ name }) => name === id.value.split('.')[0]))
 const parts = computed(() => partsOf(manual.content.pages))

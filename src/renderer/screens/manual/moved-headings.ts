@@ -1,3 +1,5 @@
+import type { ManualPage } from '../../stores/library/manual/manual-page.ts'
+
 /** The section that says where the pages are that only the repository has. */
 const repositoryPages = 'contents.in-the-repository'
 
@@ -154,12 +156,17 @@ export const movedHeadings: ReadonlyMap<string, string> = new Map(
     'own-protocols.start': 'own-protocols.1-one-server',
     'own-protocols.write-a-protocol': 'own-protocols.1-one-server',
     'performance.puzzles': 'labs.puzzles',
+    'readme.add-up-a-year': 'readme.hand-in-a-report',
     'readme.an-example': 'readme.break-a-cluster',
+    'readme.compare-strategies': 'readme.hand-in-a-report',
+    'readme.export-a-report': 'readme.hand-in-a-report',
     'readme.figures': repositoryPages,
     'readme.four-ways-in': 'readme.start-the-app',
     'readme.install-run-test': 'readme.start-the-app',
+    'readme.learn-a-protocol': 'readme.take-or-set-a-lab',
     'readme.protocols': 'reference-protocols',
-    'readme.take-the-course': 'readme.learn-a-protocol',
+    'readme.see-where-the-time-went': 'readme.break-a-cluster',
+    'readme.take-the-course': 'readme.take-or-set-a-lab',
     'readme.test-your-protocol': 'readme.test-your-own-work',
     'readme.test-your-system': 'readme.test-your-own-work',
     'readme.what-it-does': 'readme',
@@ -183,7 +190,10 @@ export const movedHeadings: ReadonlyMap<string, string> = new Map(
   }),
 )
 
-/** The id to which a link leads today. */
-export function currentIdOf(id: string): string {
-  return movedHeadings.get(id) ?? movedHeadings.get(id.split('.')[0]!) ?? id
+/** The id to which a link leads today. One to an earlier release opens the changelog's start, which says where that is. */
+export function currentIdOf(id: string, pages: readonly ManualPage[]): string {
+  const name = id.split('.')[0]!
+  const isShown = (): boolean => pages.some(({ sections }) => sections.some((section) => section.id === id))
+  if (name === 'changelog' && !isShown()) return name
+  return movedHeadings.get(id) ?? movedHeadings.get(name) ?? id
 }

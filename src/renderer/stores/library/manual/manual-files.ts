@@ -41,16 +41,19 @@ function pagesIn(language: Language): ManualPage[] {
   return Object.entries(texts)
     .filter(([path]) => !/^docs\/(?!reference\/).+\/|\..+\.md$/.test(path))
     .map(([path, text]) => {
-      const markdown = path.endsWith('.md')
-        ? text
-        : `# ${path.replace(/.*\//, '')}\n\n\`\`\`ts\n${text}\`\`\`\n`
-      const original = readPage(path, markdown, 'en')
+      const original = readPage(path, markdownOf(path, text), 'en')
       const translatedPath = path.includes('/')
         ? path.replace('/', `/${language}/`)
         : path.replace('.md', `.${language}.md`)
       const translation = texts[translatedPath]
       return translation === undefined ? original : readPage(translatedPath, translation, language, original)
     })
+}
+
+/** Of the changelog, the manual has only the introduction and the newest release. */
+function markdownOf(path: string, text: string): string {
+  if (path === 'CHANGELOG.md') return text.split(/^(?=## )/m, 2).join('')
+  return path.endsWith('.md') ? text : `# ${path.replace(/.*\//, '')}\n\n\`\`\`ts\n${text}\`\`\`\n`
 }
 
 function fromRoot(files: Files): Files {
