@@ -50,7 +50,7 @@ export interface EditedLabProblem {
   readonly problem: CatalogueText
 }
 
-/** What a step is made from. A `state` is typed as on the board, and is asked whether it can occur. */
+/** The source of a new step. A `state` is typed as on the board, and its step asks whether it can occur. */
 export type StepSource =
   | { readonly kind: 'run'; readonly run: string }
   | Omit<Extract<PartSource, { kind: 'board' }>, 'lab'>

@@ -72,7 +72,7 @@ class Teacher extends User {
   }
 }
 
-/** What a step's mark is about: its answer, and the runs that the answer may describe. */
+/** The subject of a step's mark: its answer, and the runs that the answer may describe. */
 function subjectOf({ predict, one, why, quorum, size, again, two, lesson }: Work, step: Step): string {
   const subjects = {
     predict: [predict, one],

@@ -1,4 +1,4 @@
-/** What a teacher and her students do: with a lab of 9 steps and a class of 30, and with ten times that. */
+/** The actions of a teacher and her students, with a lab of 9 steps and a class of 30, and with ten times that. */
 import { copyFileSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { prng } from '../../src/core/base/prng.ts'

@@ -179,7 +179,7 @@ const studentSeeds = v.pipe(
   v.minLength(1, () => problem('labFile.task.noSeeds')),
 )
 
-/** What the student may do. Each omitted member of `moves` is what the solution uses. */
+/** The settings and moves that are open to the student. An omitted member of `moves` follows from the solution. */
 const task = record({
   free: v.exactOptional(list(name, 100)),
   moves: v.exactOptional(

@@ -10,7 +10,7 @@ const rateFields = {
   repairHours: v.exactOptional(amount),
 }
 
-/** What never fails needs no repair time. */
+/** A rate without failures needs no repair time. */
 function rate<T extends Partial<FailureRate>>(
   fields: v.GenericSchema<unknown, T>,
 ): v.GenericSchema<unknown, T & FailureRate> {

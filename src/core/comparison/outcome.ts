@@ -1,4 +1,4 @@
-/** What a fault does to a system's service, over the runs of a cell. */
+/** The effect of a fault on a system's service, over the runs of a cell. */
 import { extent, mean, rollups, sort, sum } from 'd3-array'
 import { intervalOf } from '../measure/interval.ts'
 import type { NodeId } from '../model/identity.ts'

@@ -21,7 +21,7 @@ export const noLeaderKey = 'comparison.table.noLeader'
 export interface ReadyFault {
   /** They begin and end together. There are none if the system has no node in the column's role. */
   readonly faults: readonly Fault[]
-  /** What they hit, where rows differ in that. */
+  /** Notes that name the faults' targets, if those differ between rows. */
   readonly notes: readonly CatalogueText[]
 }
 

@@ -1,4 +1,4 @@
-/** What its faults did to a system's service in one run. */
+/** The effect of one run's faults on a system's service. */
 import { greatest, max } from 'd3-array'
 import type { Experiment } from '../experiment/experiment.ts'
 import { findFaultKind } from '../fault/kinds/index.ts'

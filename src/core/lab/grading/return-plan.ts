@@ -15,7 +15,7 @@ export interface ReturnPlan {
 /** Why a student gets no report. */
 interface Obstacle {
   readonly reason: CatalogueText
-  /** What the teacher has yet to do, if it is to accept a submission that came after the return or to grade answers. */
+  /** The teacher's pending task: to accept a submission that came after the return, or to grade answers. */
   readonly awaits?: 'acceptance' | 'marks'
 }
 

@@ -22,7 +22,7 @@ export interface StepMoves {
   readonly heals: readonly FaultKind[]
 }
 
-/** What somebody has added to a schedule. */
+/** The moves that somebody has added to a schedule. */
 export interface AddedMoves {
   readonly faults: readonly Fault[]
   readonly deeds: readonly Intervention[]

@@ -1,4 +1,4 @@
-/** What an experiment step of format 11 must be: a task of settings, a task of moves, or a run that is only watched. */
+/** An experiment step of format 11 must be a task of settings, a task of moves, or a run that is only watched. */
 import { driverCapabilities } from '../../experiment/experiment.ts'
 import { labMetrics } from '../../measure/metric-keys.ts'
 import { metrics } from '../../measure/metrics.ts'

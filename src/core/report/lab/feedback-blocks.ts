@@ -1,4 +1,4 @@
-/** What follows a step in a lab report: the teacher's points and comment, and the right answer if that is returned too. */
+/** The feedback after a step in a lab report: the teacher's points and comment, and the right answer if that is returned too. */
 import { isRightTooLate } from '../../lab/grading/submission.ts'
 import { element, markupText } from '../result/markup.ts'
 import type { Block } from '../sections.ts'

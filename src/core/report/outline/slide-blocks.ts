@@ -1,4 +1,4 @@
-/** What a part shows on a screen. */
+/** The blocks of a report's part, as slides show them. */
 import { blockHtml } from '../html.ts'
 import type { PartContent } from '../saved-report.ts'
 import { paragraphs, type Block } from '../sections.ts'

@@ -14,7 +14,7 @@ import { formatText } from '../../../core/text/format.ts'
 import { inAllLanguages } from '../../../core/text/language.ts'
 import { mapObjects, type JsonObject } from './lab-migration.ts'
 
-/** What a step states in place of its solution or its figures. */
+/** The members that replace a sealed step's solution or figures. */
 const substitutesGuard = v.object({
   moveLimit: v.exactOptional(wholeNumber(0, 100_000)),
   solved: v.exactOptional(

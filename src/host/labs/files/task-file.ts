@@ -61,7 +61,7 @@ export function movesOfAttempt(
   return { faults, deeds, heals: ended }
 }
 
-/** What the rules need to know of the solution of a step before format 11. */
+/** The facts about a step's solution that the rules need before format 11. */
 export function solvedOf(
   step: ExperimentStep,
   solution: AttemptSpec | undefined,

@@ -1,4 +1,4 @@
-/** What a teacher needs in order to mark a step: the work that it is about, and what went wrong in it. */
+/** The material from which a teacher marks a step: the student's work, and the mistakes in it. */
 import { canonicalJson } from '../../../core/base/canonical-json.ts'
 import { hashOf } from '../../../core/base/hash.ts'
 import type { Json } from '../../../core/base/json.ts'

@@ -33,7 +33,7 @@ export interface TrialRow extends Pick<OtherAttempt, 'title' | 'setting' | 'offe
   readonly passedCount: number
   /** The first run that goes against what the row expects, or else the first. */
   readonly example: TrialRun
-  /** What is wrong, and what to change. The task works if no row has a problem. */
+  /** The defect and its remedy. The task works if no row has a problem. */
   readonly problem: CatalogueText | null
 }
 
@@ -184,7 +184,7 @@ export function resultOfRun(
   return { seed, passed, experiment, goals, brokenRule }
 }
 
-/** What the student is told about a run that has failed. */
+/** The student's feedback on a run that has failed. */
 export function failedItems({ brokenRule, goals }: TrialRun): LabCheckItem[] {
   return brokenRule === null
     ? goals.filter(({ passed }) => !passed)

@@ -1,4 +1,4 @@
-/** What the lab's step on the stage lets the student do, so that the screen offers no move that would not count. */
+/** The moves that the lab's step on the stage allows, so that the screen offers no move that would not count. */
 import { computed, type ComputedRef } from 'vue'
 import { driverCapabilities } from '../../../core/experiment/experiment.ts'
 import { isInstant } from '../../../core/fault/kinds/index.ts'
@@ -14,7 +14,7 @@ import { useWorkbench } from '../run/workbench.ts'
 export interface StepOffer {
   /** Names the faults that the step offers; null if it does not choose among them. */
   readonly summary: ComputedRef<string | null>
-  /** What can be done on the cluster's drawing. */
+  /** The hint that names the actions on the cluster's drawing. */
   readonly clusterHint: ComputedRef<string>
   /** The kinds of fault that the step offers; null if it does not choose among them. */
   readonly kinds: ComputedRef<readonly FaultKind[] | null>

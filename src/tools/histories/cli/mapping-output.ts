@@ -65,7 +65,7 @@ export class MappingOutput {
     this.#needsMapping = false
   }
 
-  /** What the user can do to get a verdict. */
+  /** The user's next step toward a verdict. */
   nextStep({ reading }: OpenedSummary, verdicts: readonly Verdict[]): NextStep {
     const mappingPath = this.#path
     if (!isProvisional(reading, verdicts)) return { mappingPath }

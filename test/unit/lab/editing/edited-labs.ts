@@ -24,7 +24,7 @@ export async function trialOf(step: EditedStep, isWhole = false): Promise<Trial>
   return trial
 }
 
-/** What `labs check-file` says about a lab with this step. */
+/** The result of `labs check-file` for a lab with this step. */
 export function checked(step: EditedStep): ReturnType<typeof checkLabFile> {
   const folder = join(scratchFolder(), 'mine')
   mkdirSync(folder)

@@ -1,4 +1,4 @@
-/** What the editor proposes: limits, and repairs for the shortcuts that its trial finds. */
+/** The editor's proposals: limits, and repairs for the shortcuts that its trial finds. */
 import { expect, test } from 'vitest'
 import type { Trial } from '../../../../src/contract/lab-editor.ts'
 import { gapsOf } from '../../../../src/core/lab/editing/gaps.ts'

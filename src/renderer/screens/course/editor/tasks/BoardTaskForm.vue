@@ -63,7 +63,7 @@ function toggle(goal: EditedGoal): void {
   replaceStep(withBoardGoals(task.value, after, tried, lab.value))
 }
 
-/** What the goal checks, whatever students read. */
+/** The name of the goal's condition, even if students read another label. */
 function nameOf(goal: EditedGoal): string {
   const offered = tried?.goals.find(({ condition }) => conditionKey(condition) === conditionKey(goal))
   return read((offered?.condition ?? goal).label)
