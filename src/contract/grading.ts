@@ -6,7 +6,7 @@ import type { SeedRange } from '../core/lab/program.ts'
 export type SubmissionOrigin = Pick<SubmissionGrade, 'file' | 'uploader'>
 
 export interface GradingChoices {
-  /** For the programming steps; null for their own. */
+  /** The seeds with which programming steps are graded; null if each step uses its own. */
   readonly seeds: SeedRange | null
   readonly isRegrade: boolean
 }

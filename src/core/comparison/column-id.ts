@@ -6,7 +6,7 @@ export const faultPath = 'fault'
 export const ownMoves = 'own'
 export const leaderCrash = 'leader-crash'
 export const otherCrash = 'other-crash'
-/** More columns could not be read. */
+/** A table with more columns would be too wide to read. */
 export const faultColumnsMax = 24
 
 const commonFaults = [leaderCrash, 'leader-cut-off', otherCrash, 'majority-down', 'split'] as const

@@ -20,26 +20,18 @@ export function isProtocolSetting(path: string): boolean {
   return path.startsWith('config.') || path === 'mutant' || path === changesPath
 }
 
-/** Keeps the compared values when systems are ticked or unticked. `own` is the experiment's protocol. */
+/**
+ * Keeps the compared values when systems are ticked or unticked. `own` is the experiment's protocol. An unticked system
+ * takes its settings with it.
+ */
 export function fittedToSystems(grid: Grid, own: string): Grid {
   const systems = grid.find(({ path }) => path === 'protocol')?.values ?? [own]
-  const ownerOf = (path: string): string | null =>
-    systemSettingOf(path)?.protocol ?? (isProtocolSetting(path) ? own : null)
-  const kept = grid.filter(({ path }) => ownerOf(path) === null || systems.includes(ownerOf(path)))
-  if (systems.length === 1)
-    return kept.flatMap((axis) => (systemSettingOf(axis.path) ? plainAxes(axis) : axis))
-  const isMerged = ({ path }: VariedSetting): boolean => isProtocolSetting(path) || path === designsPath(own)
-  if (!kept.some(({ path }) => isProtocolSetting(path))) return kept
-  const values = combinationsOf(kept.filter(isMerged)).map((settings) =>
-    settings.reduce(
-      (design, { path, value }) =>
-        path === changesPath || path === designsPath(own)
-          ? joined([design, String(value)])
-          : withValue(design, path, value),
-      '',
-    ),
-  )
-  return [...kept.filter((axis) => !isMerged(axis)), { path: designsPath(own), values: [...new Set(values)] }]
+  const kept = grid.filter(({ path }) => {
+    const owner = systemSettingOf(path)?.protocol ?? (isProtocolSetting(path) ? own : null)
+    return owner === null || systems.includes(owner)
+  })
+  if (systems.length !== 1) return mergedIntoDesigns(kept, own)
+  return kept.flatMap((axis) => (systemSettingOf(axis.path) ? splitIntoSettings(axis) : axis))
 }
 
 /** The design with that value of a setting. Its settings are sorted, so that equal designs have equal texts. */
@@ -58,8 +50,25 @@ function joined(texts: readonly string[]): string {
   return texts.filter(Boolean).join('; ')
 }
 
-/** A setting for each of the designs' own, if they have every combination of the values. Otherwise they stay a list. */
-function plainAxes({ path, values }: VariedSetting): Grid {
+/** Replaces the protocol's varied settings by one design for each combination: two values each of R and W make four designs. */
+function mergedIntoDesigns(grid: Grid, protocol: string): Grid {
+  if (!grid.some(({ path }) => isProtocolSetting(path))) return grid
+  const merged = grid.filter(({ path }) => isProtocolSetting(path) || path === designsPath(protocol))
+  // The value of one of these paths is a list of settings already.
+  const listPaths = [changesPath, designsPath(protocol)]
+  const designs = combinationsOf(merged).map((settings) =>
+    settings.reduce(
+      (design, { path, value }) =>
+        listPaths.includes(path) ? joined([design, String(value)]) : withValue(design, path, value),
+      '',
+    ),
+  )
+  const others = grid.filter((axis) => !merged.includes(axis))
+  return [...others, { path: designsPath(protocol), values: [...new Set(designs)] }]
+}
+
+/** The reverse of `mergedIntoDesigns`. Designs that lack some combination of their values stay one list. */
+function splitIntoSettings({ path, values }: VariedSetting): Grid {
   const plain = { path: systemSettingOf(path)!.path, values }
   if (plain.path !== changesPath) return [plain]
   const designs = values.map(String)

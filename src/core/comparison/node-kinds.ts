@@ -27,22 +27,34 @@ export function nodeKindsOf(experiment: Experiment): NodeKind[] {
   if (info === null) return []
   const nodes = nodeIdsOf(experiment)
   const roles = rolesIn(info, experiment)
-  // A leader's role is the first that moves have no other name for. If none is declared, any node may lead.
-  const leader = roles.find(({ moveRole }) => moveRole === undefined) ?? { holders: 'one', nodes }
+  const leaders = hasLastingLeader(info) ? [leaderRole(roles, nodes)] : []
+  const others = roles.filter((role) => !leaders.includes(role))
   const ordinary = ordinaryNodes(info, roles, nodes)
-  const columnOf = ({ moveRole, holders, nodes: own }: RoleDeclaration): string =>
-    moveRole === undefined || (holders !== 'one' && own.every((node) => ordinary.includes(node)))
-      ? otherCrash
-      : roleColumn(moveRole)
-  const leaders = hasLastingLeader(info) ? [leader] : []
   return sharedOut(nodes, [
     ...leaders.map((role) => ({ ...role, fault: leaderCrash })),
-    ...roles.filter((role) => !leaders.includes(role)).map((role) => ({ ...role, fault: columnOf(role) })),
+    ...others.map((role) => ({ ...role, fault: columnOf(role, ordinary) })),
+    // A node is ordinary for the time in which it has no role.
     { holders: 'all', nodes, fault: otherCrash },
   ])
 }
 
-/** The nodes that can stand for each other: the backups or, if the system has none, all nodes unless their roles differ. */
+/** Moves name the leader by a selector, so its role is the first without a `moveRole`. If there is none, any node may lead. */
+function leaderRole(roles: readonly RoleDeclaration[], nodes: readonly NodeId[]): Holders {
+  return roles.find(({ moveRole }) => moveRole === undefined) ?? { holders: 'one', nodes }
+}
+
+/** A role gets its own column if a move can name it, unless it is merely a role that several ordinary nodes have. */
+function columnOf({ moveRole, holders, nodes }: RoleDeclaration, ordinary: readonly NodeId[]): string {
+  if (moveRole === undefined) return otherCrash
+  return holders !== 'one' && nodes.every((node) => ordinary.includes(node))
+    ? otherCrash
+    : roleColumn(moveRole)
+}
+
+/**
+ * The nodes that can stand for each other, which are the backups. In a system without backups, they are all nodes if it is
+ * leaderless or names at most one role besides `spare`, and otherwise none.
+ */
 function ordinaryNodes(
   { leaderless }: ProtocolInfo,
   roles: readonly RoleDeclaration[],
@@ -50,7 +62,8 @@ function ordinaryNodes(
 ): readonly NodeId[] {
   const backups = possibleBackups(roles)
   if (backups.length > 0) return backups
-  const names = new Set(roles.flatMap(({ moveRole = 'spare' }) => (moveRole === 'spare' ? [] : moveRole)))
+  const names = new Set(roles.flatMap(({ moveRole }) => moveRole ?? []))
+  names.delete('spare')
   return leaderless === true || names.size <= 1 ? nodes : []
 }
 

@@ -8,12 +8,18 @@ import { parseFactReference } from './run/facts.ts'
 
 /** The predictions and estimates whose outcome that step shows. */
 export function predictionsTestedBy({ steps }: Pick<Lab, 'steps'>, id: string): LabStep[] {
-  return steps.filter((step, index) => {
-    if (!isPrediction(step)) return false
-    const about = step.kind === 'estimate' ? parseFactReference(step.fact)[0] : 'about' in step && step.about
-    const shown = steps.slice(index + 1).filter(showsOutcome)
-    return (shown.find((later) => later.id === about) ?? shown[0])?.id === id
-  })
+  return steps.filter((step, index) => isPrediction(step) && testOf(step, steps.slice(index + 1))?.id === id)
+}
+
+/** Of the later steps that show an outcome, the one that the prediction names, or else the first. */
+function testOf(prediction: LabStep, later: readonly LabStep[]): LabStep | undefined {
+  const tests = later.filter(showsOutcome)
+  return tests.find(({ id }) => id === namedStepOf(prediction)) ?? tests[0]
+}
+
+function namedStepOf(prediction: LabStep): string | null | undefined {
+  if (prediction.kind === 'estimate') return parseFactReference(prediction.fact)[0]
+  return 'about' in prediction ? prediction.about : null
 }
 
 /**
@@ -24,9 +30,13 @@ export function lastStepBeforeLock({
   steps,
   lockedPredictions,
 }: Pick<Lab, 'steps' | 'lockedPredictions'>): number {
-  const open = steps.findIndex((step) => isPrediction(step) && lockedPredictions?.includes(step.id) === false)
-  const next = open === -1 ? -1 : steps.findIndex((step, index) => index > open && !isPrediction(step))
-  return (next === -1 ? steps.length : next) - 1
+  const last = steps.length - 1
+  // Only a student's homework has locks.
+  if (lockedPredictions === undefined) return last
+  const open = steps.findIndex((step) => isPrediction(step) && !lockedPredictions.includes(step.id))
+  if (open === -1) return last
+  const hidden = steps.findIndex((step, index) => index > open && !isPrediction(step))
+  return hidden === -1 ? last : hidden - 1
 }
 
 function showsOutcome(step: LabStep): boolean {
@@ -43,6 +53,7 @@ export function withLastAnswers(submission: Submission, { steps }: Lab): Submiss
     if (answer === undefined || isPrediction(step) || step.kind === 'free-text') continue
     answers[step.id] = { first: answer.last, last: answer.last }
     delete attempts[step.id]
+    // An observation counts the attempts at each figure. A right figure must score as if it was right at once.
     if (step.kind === 'observation')
       for (const index of step.figures.keys()) attempts[figureKey(step, index)] = { count: 1, passedAt: 1 }
   }

@@ -22,13 +22,16 @@ export interface OutageTerm {
 const termsMax = 8
 const lostSitesMax = 3
 
-/** The likeliest combinations of sites first, until they have all of `unmet`, the whole share, but a `negligible` one. */
+/**
+ * One term for each combination of lost sites, the likeliest first. `unmet` is the share of the year that all terms add up to.
+ * The list ends when the rest of that is `negligible`, or at `termsMax`.
+ */
 export function outageTerms(
   system: YearSystem,
   settings: YearSettings,
   { unmet, negligible }: { readonly unmet: number; readonly negligible: number },
 ): OutageTerm[] {
-  const q = downShareOf(settings.node ?? neverFails)
+  const nodeDownShare = downShareOf(settings.node ?? neverFails)
   const terms: OutageTerm[] = []
   for (const { lost, chance } of siteCombinations(system, settings)) {
     const rest = unmet - sum(terms, ({ share }) => share)
@@ -39,11 +42,17 @@ export function outageTerms(
     const stoppingSets = range(nodes.length + 1).map((i) =>
       sum(byKind, ({ share, sets }) => share * sets[i]!),
     )
-    const share = chance * sum(stoppingSets, (count, i) => count * q ** i * (1 - q) ** (nodes.length - i))
+    const share = chance * stoppedShare(stoppingSets, nodeDownShare)
     if (share > negligible)
       terms.push({ sites: lost.map(({ name }) => name), sitesChance: chance, stoppingSets, share })
   }
   return terms
+}
+
+/** The chance that the failed nodes are a stopping set, if each is down with chance q. For 2 of 3 nodes, it is 3q²(1 − q) + q³. */
+function stoppedShare(stoppingSets: readonly number[], q: number): number {
+  const nodeCount = stoppingSets.length - 1
+  return sum(stoppingSets, (count, size) => count * q ** size * (1 - q) ** (nodeCount - size))
 }
 
 /** A site without nodes takes none with it, so it is left out. */
@@ -70,7 +79,10 @@ function siteCombinations(
   )
 }
 
-/** By size, the sets of `nodes` whose failure leaves a need unmet. All other nodes are down already. */
+/**
+ * Counts, by size, the sets of `nodes` whose failure leaves a need unmet: all sets, less the harmless ones. Nodes that are
+ * not listed are down already.
+ */
 function stoppingSetsOf(needs: readonly Need[], nodes: readonly NodeId[]): number[] {
   const spare = needs.map(
     ({ members, count }) => members.filter((node) => nodes.includes(node)).length - count,

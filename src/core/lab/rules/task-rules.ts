@@ -56,8 +56,9 @@ function lengthProblem(step: StepRules, run: Experiment): CatalogueText | null {
   const seconds = Math.floor(endMs / 100) / 10
   if (endMs > latestMs + toleranceMs)
     return textFor('lab.rule.tooLong', { seconds, length: step.experiment.durationSeconds })
-  if (endMs >= earliestMs - (earliestMs === latestMs ? toleranceMs : 0)) return null
-  const key = earliestMs === latestMs ? 'lab.rule.endedEarly' : 'lab.rule.endedBeforeSchedule'
+  const hasFixedLength = earliestMs === latestMs
+  if (endMs >= earliestMs - (hasFixedLength ? toleranceMs : 0)) return null
+  const key = hasFixedLength ? 'lab.rule.endedEarly' : 'lab.rule.endedBeforeSchedule'
   return textFor(key, { seconds, until: Math.ceil(earliestMs / 100) / 10 })
 }
 
@@ -66,30 +67,41 @@ function lengthProblem(step: StepRules, run: Experiment): CatalogueText | null {
  * may also end where the solution does. `run` may be in progress.
  */
 export function runEndOf(step: StepRules, run: Experiment = step.experiment): RunEnd {
-  const { experiment, moves, solved, free } = step
+  const { experiment, solved, free } = step
   if (free.includes('durationSeconds')) return { earliestMs: 0, latestMs: Infinity }
   const match = matchSchedule(experiment, run)
   const latestMs = 1000 * experiment.durationSeconds + match.delayMs
-  const endsByHand =
-    moves === undefined
-      ? solved?.hasMoves !== false || !driverCapabilities[experiment.driver].hasVirtualTime
-      : moves !== null
-  const dueMs = endsByHand ? scheduleEndMs({ ...experiment, seed: run.seed }, match, latestMs) : latestMs
+  const dueMs = endsByHand(step)
+    ? scheduleEndMs({ ...experiment, seed: run.seed }, match, latestMs)
+    : latestMs
   return { earliestMs: Math.min(dueMs, solved?.finishAtMs ?? Infinity), latestMs }
+}
+
+/** Whether the student ends the run by clicking Finish, as in every task of moves. */
+function endsByHand({ moves, solved, experiment }: StepRules): boolean {
+  if (moves !== undefined) return moves !== null
+  // Before format 11, only a simulated run whose solution is known to have no moves goes on to its end.
+  return solved?.hasMoves !== false || !driverCapabilities[experiment.driver].hasVirtualTime
 }
 
 /** Just after the last start or end that the author has scheduled within the run. */
 function scheduleEndMs(experiment: Experiment, { kept }: ScheduleMatch, lengthMs: number): number {
   const drawn = allFaults(experiment).filter((fault) => !experiment.faults.includes(fault))
-  // A move that still has its meaning is waiting, or was cut off by the end.
-  const isWaiting = (move: ScheduledMove): boolean =>
-    hasMeaning(move) && move.order !== null && (move.missed?.reason ?? 'end') === 'end'
-  const timesMs = [...kept.map(({ listed }) => listed), ...drawn].flatMap((move) => [
-    move.atMs + (isWaiting(move) ? (move.missed?.waitedMs ?? 0) : 0),
-    (isFaultMove(move) && move.missed === undefined && move.untilMs) || 0,
-  ])
+  const scheduled = [...kept.map(({ listed }) => listed), ...drawn]
+  const timesMs = scheduled.flatMap((move) => [earliestStartMs(move), faultEndMs(move) ?? 0])
   const lastMs = timesMs.reduce((last, ms) => (ms < lengthMs ? Math.max(last, ms) : last), 0)
   return lastMs === 0 ? 0 : Math.min(lengthMs, lastMs + 1)
+}
+
+/** If the run ended while a move of its script waited for a role or a moment, the move could only have come after that wait. */
+function earliestStartMs(move: ScheduledMove): number {
+  if (move.missed?.reason !== 'end' || !hasMeaning(move) || move.order === null) return move.atMs
+  return move.atMs + move.missed.waitedMs
+}
+
+/** Null unless the move is a fault that was made and has an end. */
+function faultEndMs(move: ScheduledMove): number | null {
+  return isFaultMove(move) && move.missed === undefined ? move.untilMs : null
 }
 
 export function offerName(offer: OfferedFault): CatalogueText {

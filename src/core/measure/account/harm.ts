@@ -15,7 +15,10 @@ export interface Harm extends Span {
 
 type Measured = Pick<Measures, 'worst' | 'outages' | 'unservedKinds' | 'unservedKeys' | 'requests' | 'curves'>
 
-/** The widest harm of the worst period, and of several of one kind the first of the longest. Null if there is no such period. */
+/**
+ * The harm in the worst period that hit the most, in the order of `Harm.kind`. Of several of one kind, it is the longest,
+ * and of equally long ones the first. Null if the run has no worst period.
+ */
 export function harmOf(measures: Measured): Harm | null {
   const { worst, outages, unservedKinds = [], unservedKeys = [], requests } = measures
   if (worst === null) return null
@@ -38,8 +41,9 @@ export function harmOf(measures: Measured): Harm | null {
 }
 
 /**
- * The clients that the worst period singles out, unless nobody at all was served for over a third of their time, outages
- * apart. A live run chooses them without the losses that its computer's overload excuses, and the others may have had those.
+ * The clients that the worst period singles out. There are none if, outages apart, nobody at all was served for over a third
+ * of their span. That can happen in a live run on an overloaded computer: the other clients' losses are excused, so these
+ * clients only seem to be hit harder.
  */
 export function strandedOf({ worst, outages, curves }: Measured): WorstPeriod['stranded'] {
   if (worst?.stranded === undefined) return undefined
@@ -50,9 +54,10 @@ export function strandedOf({ worst, outages, curves }: Measured): WorstPeriod['s
 }
 
 /** The harm's span, and for clients that were singled out also the time that the answer names for them. */
-export function extentOf(harm: Harm, { worst }: Pick<Measures, 'worst'>): Span {
+export function namedSpanOf(harm: Harm, { worst }: Pick<Measures, 'worst'>): Span {
   if (harm.kind !== 'clients') return harm
-  // Releases up to 0.11.0 have stored only the length of the longest wait.
+  // Releases up to 0.11.0 have stored only the length of the longest wait. A wait of that length which covers
+  // the harm lies within these bounds.
   const { us, span: named = { fromUs: harm.untilUs - us, untilUs: harm.fromUs + us } } = worst!.stranded!
   return { fromUs: Math.min(harm.fromUs, named.fromUs), untilUs: Math.max(harm.untilUs, named.untilUs) }
 }

@@ -2,7 +2,7 @@
  * "Why?" about lost service: the sentences of the run's harm, and the faults that were in force in it. Only
  * re-runs call a fault the cause.
  */
-import { extentOf } from '../../measure/account/harm.ts'
+import { namedSpanOf } from '../../measure/account/harm.ts'
 import { common, isMostlyIn, type Span } from '../../measure/availability/spans.ts'
 import type { FaultReport, Measures } from '../../measure/measures.ts'
 import { stopsAllMessages } from '../../model/results/wait-chain.ts'
@@ -32,7 +32,7 @@ const namedMax = { faults: 5, moves: 3 }
 
 export function serviceWhy(run: ExplainedRun, service: ServiceAnswer): ServiceWhy {
   const harm = service.harm!
-  const [periods, extent] = [harmedPeriods(run, run.endUs), extentOf(harm, run.measures)]
+  const [periods, extent] = [harmedPeriods(run, run.endUs), namedSpanOf(harm, run.measures)]
   const period = periods.find(({ isWorst }) => isWorst) ?? { ...harm, moves: [] }
   const recorded = periodSentences(common(period, harm), run, { around: harm })
   const [first] = recorded.facts
