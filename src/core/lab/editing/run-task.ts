@@ -1,6 +1,9 @@
 /**
  * A task that is made from a run. The step holds the whole run: its experiment has the set-up, and its solution the moves
- * or the settings that students must find. So the task needs its source no more, and the line between the two can move.
+ * or the settings that students must find. So the task needs its source no more.
+ *
+ * The _line_ is the time on the editor's timeline that divides the two: moves before it are given, and later ones are the
+ * solution. With the line between a crash and its restart, the crash is given, and the student must restart the node.
  */
 import { withExplicitFaults } from '../../experiment/all-faults.ts'
 import { driverCapabilities, type Experiment } from '../../experiment/experiment.ts'
@@ -91,7 +94,7 @@ export function stepFromRun(run: RecordedMoves, id: string, text: EditedText): R
   const { name: _a, notes: _b, secret: _c, year: _d, liveness: _e, budget: _f, ...rest } = meant
   const experiment = { ...rest, storm: null, recording: 'full' } as const
   const whole: RunStep = { kind: 'experiment', id, text, experiment, checks: [], perStudent: true }
-  const solved = moves.some(isSolved) ? moves : withLineAt(moves, Infinity, 0)
+  const solved = moves.some(isSolved) ? moves : allSolved(moves)
   return solved.some(isSolved)
     ? asMovesTask(whole, solved, endMs)
     : asScheduled(whole, moves, endMs, 'settings')
@@ -128,9 +131,9 @@ export function marksOf(moves: readonly TaskMove[]): { readonly atMs: number; re
   return marks.sort((a, b) => a.atMs - b.atMs)
 }
 
-/** Only the starts and ends that the line passes change sides. Null if the solution would have no move left. */
+/** Moves the line. Only the starts and ends that it passes change sides. Null if the solution would have no move left. */
 export function withLine(step: RunStep, fromMs: number, toMs: number): RunStep | null {
-  const moves = withLineAt(movesOf(step), fromMs, toMs)
+  const moves = withMovedLine(movesOf(step), fromMs, toMs)
   return moves.some(isSolved) ? asMovesTask(step, moves, endMsOf(step)) : null
 }
 
@@ -141,7 +144,7 @@ export function withMode(step: RunStep, mode: TaskMode): RunStep | null {
   // The goals of a task would tell those who only watch what will happen.
   if (mode === 'watched') return changed(asScheduled(own, moves, endMs, mode), { checks: [] })
   if (mode === 'settings') return asScheduled(own, moves, endMs, mode)
-  const solved = withLineAt(moves, Infinity, 0)
+  const solved = allSolved(moves)
   return solved.some(isSolved) ? asMovesTask(own, solved, endMs) : null
 }
 
@@ -187,7 +190,10 @@ export function withoutSetting(step: RunStep, path: string): RunStep {
   })
 }
 
-/** A step's wrong attempts and its opening moment refer to its goals and moves as they were. */
+/**
+ * The step with those members. Any change drops its wrong attempts, and a change of goals also drops its opening moment,
+ * since they refer to the step as it was.
+ */
 export function changed(step: RunStep, members: Parameters<typeof withMembers<RunStep>>[1]): RunStep {
   const shows = members.checks && step.shows && withMembers(step.shows, { moment: undefined })
   return withMembers(step, { wrongAttempts: undefined, ...(shows && { shows }), ...members })
@@ -221,7 +227,7 @@ function movesByHand({ experiment, moveRows }: RecordedMoves): { start: boolean;
     }))
 }
 
-/** Whether a lab's screen has a control for the move. The latency of the links is none. */
+/** Whether a lab's screen has a control for the move. It has none for the links' own latency. */
 export function isSolvable(move: ScheduledMove): boolean {
   if (!isFaultMove(move))
     return isOwnRequest(move) || offerableInterventions.some((kind) => kind === move.kind)
@@ -240,13 +246,22 @@ function isSolved({ isStartSolved, isEndSolved }: TaskMove): boolean {
   return isStartSolved || isEndSolved
 }
 
-function withLineAt(moves: readonly TaskMove[], fromMs: number, toMs: number): TaskMove[] {
-  const sideOf = (atMs: number, was: boolean): boolean => atMs >= toMs && (was || atMs < fromMs)
+/** Puts every move that a student could make into the solution. */
+function allSolved(moves: readonly TaskMove[]): TaskMove[] {
+  return withMovedLine(moves, Infinity, 0)
+}
+
+function withMovedLine(moves: readonly TaskMove[], fromMs: number, toMs: number): TaskMove[] {
+  const isSolvedAt = (atMs: number, wasSolved: boolean): boolean => {
+    if (atMs < toMs) return false
+    // A time after both places of the line keeps its side.
+    return atMs < fromMs || wasSolved
+  }
   return moves.map((one) => {
     const { move } = one
     if (!isSolvable(move)) return one
-    const isStartSolved = sideOf(move.atMs, one.isStartSolved)
-    const isEndSolved = hasEnd(move) && (isStartSolved || sideOf(move.untilMs, one.isEndSolved))
+    const isStartSolved = isSolvedAt(move.atMs, one.isStartSolved)
+    const isEndSolved = hasEnd(move) && (isStartSolved || isSolvedAt(move.untilMs, one.isEndSolved))
     return { move, isStartSolved, isEndSolved }
   })
 }
@@ -270,10 +285,12 @@ function withSchedule(experiment: TaskExperiment, schedule: readonly ScheduledMo
   })
 }
 
+/** The length of a task of moves whose solution ends at that time, in seconds. */
 function lengthFor(endMs: number): number {
   return spareSeconds + 60 * Math.floor(endMs / 60_000)
 }
 
+/** Writes the given moves into the experiment and the others into the solution, and widens the offer to cover those. */
 function asMovesTask(step: RunStep, moves: readonly TaskMove[], endMs: number): RunStep {
   const added = addedMoves(moves)
   const given = moves.filter(({ isStartSolved }) => !isStartSolved)
@@ -305,6 +322,7 @@ function asMovesTask(step: RunStep, moves: readonly TaskMove[], endMs: number): 
   })
 }
 
+/** Writes all moves into the experiment, so that students make none. */
 function asScheduled(step: RunStep, moves: readonly TaskMove[], endMs: number, mode: TaskMode): RunStep {
   const experiment = withSchedule(
     step.experiment,

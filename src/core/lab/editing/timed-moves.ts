@@ -1,6 +1,6 @@
 /**
  * An author who pauses a run and steps to an event makes her move at a time that means nothing in another run. A move that
- * waits for that event does the same in each.
+ * is tied to that event, and so waits for it, does the same in each. It is unknown which event she meant, so several are offered.
  */
 import { pauseGapUs } from '../../driver/script.ts'
 import type { RecordedMoves } from '../../experiment/run-experiment.ts'
@@ -9,17 +9,20 @@ import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { MomentWatch, type ReachedMoment } from '../../simulator/moment-watch.ts'
 import type { MoveRow, RecordedMeaning } from '../../trace/move-row.ts'
 import type { LabRun } from '../run/run-data.ts'
-import { goalValuesOf } from './goal-choices.ts'
+import { goalValuesOf } from './goal-values.ts'
 import type { GoalValues } from './goals.ts'
 
 /** A run as its author has recorded it. */
 export interface SolvedRun extends RecordedMoves {
   readonly values: GoalValues
-  /** Its rows with the faults by hand tied to the last key moment before each, and to the last of other kinds. */
+  /**
+   * Variants of its rows. In the first, each fault by hand is tied to the last key moment before it. In the second, it is
+   * tied to the last moment of another kind, and so on. A fault with too few such moments keeps its first.
+   */
   readonly tiedRows: readonly (readonly MoveRow[])[]
 }
 
-/** An earlier moment is not what the move has answered. */
+/** A move is no reaction to a moment that lies further back than this. */
 const reactionUsMax = 1_000_000
 const tiesMax = 3
 
@@ -47,7 +50,10 @@ function momentsOf({ experiment, events }: LabRun): ReachedMoment[] {
   return reached.sort((a, b) => a.reachedUs - b.reachedUs)
 }
 
-/** The latest first. The moves of one pause get the same. */
+/**
+ * The key moments to which a fault by hand may be a reaction, the latest first: of each kind, the last one since the
+ * author's previous move. The moves of one pause count as one move, so they get the same moments.
+ */
 function tiesOf(
   row: MoveRow,
   rows: readonly MoveRow[],
@@ -61,7 +67,8 @@ function tiesOf(
   return [...Map.groupBy(since.toReversed(), ({ moment }) => moment).values()].flatMap(
     ([last, ...earlier]) => {
       const { moment, node, reachedUs } = last!
-      // A rare moment may come earlier in another run, so the wait begins as early as it can.
+      // The moment may come earlier in another run. So the wait begins just after the node's last such moment before
+      // this one, or else after the previous move.
       const afterUs = earlier.find((other) => other.node === node)?.reachedUs ?? previous?.timeUs ?? 0
       const isRecent = row.timeUs - reachedUs <= reactionUsMax
       return isRecent ? { atMoment: moment, momentNode: node, fromMs: (afterUs + 1) / 1000 } : []

@@ -1,5 +1,5 @@
 /** The runs of recent trials, without their messages. A change of the goals then needs no simulation. */
-import { goalValuesOf } from '../../../core/lab/editing/goal-choices.ts'
+import { goalValuesOf } from '../../../core/lab/editing/goal-values.ts'
 import type { GoalValues } from '../../../core/lab/editing/goals.ts'
 import type { ExperimentStep } from '../../../core/lab/lab.ts'
 import type { LabRun } from '../../../core/lab/run/run-data.ts'

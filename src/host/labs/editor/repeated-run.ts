@@ -1,7 +1,7 @@
 /** Makes the task whose solution, when the simulator repeats it, does what its author's run did. */
 import type { AttemptSpec } from '../../../contract/guard/lab-guard.ts'
 import { withMembers, type EditedText } from '../../../core/lab/editing/edited-lab.ts'
-import { differingAnomalies } from '../../../core/lab/editing/goal-choices.ts'
+import { differingAnomalies } from '../../../core/lab/editing/goal-values.ts'
 import type { GoalValues } from '../../../core/lab/editing/goals.ts'
 import { isSame } from '../../../core/lab/editing/merged-lab.ts'
 import { endMsOf, stepFromRun, type RunStep } from '../../../core/lab/editing/run-task.ts'
