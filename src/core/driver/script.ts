@@ -16,15 +16,13 @@ import {
 } from '../model/meaning.ts'
 import { durationSecondsMax } from '../model/settings/run-length.ts'
 import type { Injection } from '../trace/injection.ts'
-import type { MoveCause, MoveOrigin } from '../trace/move-row.ts'
+import { pauseGapUs, type MoveCause, type MoveOrigin } from '../trace/move-row.ts'
 import type { Continuation } from './continuation.ts'
 import type { RunSetup } from './setup.ts'
 import type { BoundMove, MomentPause, RoleBinder } from './role-binder.ts'
 
 /** A move waits this long for its roles or its moment, and is then left out. */
 export const waitUsMax = 5_000_000
-/** Moves that follow each other this closely were made in one pause. */
-export const pauseGapUs = 10
 const pollUs = 5_000
 
 /** `run` is the script of an experiment, and `user` one that the user plays. See `Meaning.order` for `alone`. */

@@ -2,12 +2,11 @@
  * An author who pauses a run and steps to an event makes her move at a time that means nothing in another run. A move that
  * is tied to that event, and so waits for it, does the same in each. It is unknown which event she meant, so several are offered.
  */
-import { pauseGapUs } from '../../driver/script.ts'
 import type { RecordedMoves } from '../../experiment/run-experiment.ts'
 import { keyMomentsOf } from '../../protocol/_parts/key-moment.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { MomentWatch, type ReachedMoment } from '../../simulator/moment-watch.ts'
-import type { MoveRow, RecordedMeaning } from '../../trace/move-row.ts'
+import { pauseGapUs, type MoveRow, type RecordedMeaning } from '../../trace/move-row.ts'
 import type { LabRun } from '../run/run-data.ts'
 import { goalValuesOf } from './goal-values.ts'
 import type { GoalValues } from './goals.ts'

@@ -4,7 +4,7 @@ import { computed, onBeforeUnmount, provide, ref, watch, watchEffect } from 'vue
 import { studentSetting } from '../../../contract/api.ts'
 import { isPrediction } from '../../../core/lab/grading/answers.ts'
 import { isPersonalized } from '../../../core/lab/for-student.ts'
-import { lastStepBeforeLock } from '../../../core/lab/homework.ts'
+import { lastStepBeforeLock } from '../../../core/lab/display/prediction-lock.ts'
 import { illustrationOf } from '../../../core/lab/display/illustration.ts'
 import type { ExperimentStep } from '../../../core/lab/lab.ts'
 import { currentLabId } from '../../../core/lab/revision.ts'
