@@ -13,10 +13,11 @@ import {
   type MissReason,
   type ScheduledMove,
   type ScriptMove,
+  pauseGapUs,
 } from '../model/meaning.ts'
 import { durationSecondsMax } from '../model/settings/run-length.ts'
 import type { Injection } from '../trace/injection.ts'
-import { pauseGapUs, type MoveCause, type MoveOrigin } from '../trace/move-row.ts'
+import type { MoveCause, MoveOrigin } from '../trace/move-row.ts'
 import type { Continuation } from './continuation.ts'
 import type { RunSetup } from './setup.ts'
 import type { BoundMove, MomentPause, RoleBinder } from './role-binder.ts'

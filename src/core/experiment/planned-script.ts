@@ -3,9 +3,9 @@
  * is cut out: a repeat then waits for as long as it needs to, and keeps the time from each move to the next.
  */
 import { waitUsMax } from '../driver/script.ts'
-import { isFaultMove, type Meaning, type ScheduledMove } from '../model/meaning.ts'
+import { pauseGapUs, isFaultMove, type Meaning, type ScheduledMove } from '../model/meaning.ts'
 import { durationSecondsMin } from '../model/settings/run-length.ts'
-import { pauseGapUs, type MoveRow } from '../trace/move-row.ts'
+import type { MoveRow } from '../trace/move-row.ts'
 import { endingAfterStart } from './run-schedule.ts'
 
 /** An entry of the run's experiment. It has no row if it was left out, or is still to come. */

@@ -9,6 +9,9 @@ import { nodeNamePattern, type NodeId } from './identity.ts'
 import { isIntervention, type Intervention, type InterventionAction } from './intervention.ts'
 import { siteNameOf } from './settings/sites.ts'
 
+/** Moves that follow each other this closely were made in one pause. */
+export const pauseGapUs = 10
+
 /**
  * `keyReplica` stores the key k1, and `holder` holds a lock. `same` is no role: it is the node that the name stood for in an
  * earlier move.

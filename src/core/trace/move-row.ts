@@ -22,9 +22,6 @@ import type { TraceEvent } from './event.ts'
 import type { Meaning, ScheduledMove } from '../model/meaning.ts'
 import type { NodeId } from '../model/identity.ts'
 
-/** Moves that follow each other this closely were made in one pause. */
-export const pauseGapUs = 10
-
 /** The roles are those of the nodes that the move hit. `fromMs` is the time from which it waited, and `order` marks a move of the run's script. */
 export interface RecordedMeaning extends Meaning {
   readonly fromMs?: number

@@ -3,10 +3,11 @@
  * is tied to that event, and so waits for it, does the same in each. It is unknown which event she meant, so several are offered.
  */
 import type { RecordedMoves } from '../../experiment/run-experiment.ts'
+import { pauseGapUs } from '../../model/meaning.ts'
 import { keyMomentsOf } from '../../protocol/_parts/key-moment.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { MomentWatch, type ReachedMoment } from '../../simulator/moment-watch.ts'
-import { pauseGapUs, type MoveRow, type RecordedMeaning } from '../../trace/move-row.ts'
+import type { MoveRow, RecordedMeaning } from '../../trace/move-row.ts'
 import type { LabRun } from '../run/run-data.ts'
 import { goalValuesOf } from './goal-values.ts'
 import type { GoalValues } from './goals.ts'
