@@ -236,9 +236,12 @@ test('A run with an injected bug gets a violation verdict, whose panel names the
   await panel.getByRole('button', { name: /Write-ahead rule violated$/ }).click()
   await expect(shown).toContainText(/\bn[123]\b.* was durable/)
   await panel.getByText(/^All \d+ checks$/).click()
-  const rule = panel.getByRole('button', { name: /violated.*R\d+/ })
-  await rule.first().click()
-  await expect(shown.getByRole('heading')).toContainText(/R\d+/)
+  const name = t('raft.invariantName.R9')
+  await panel
+    .getByRole('button', { name: new RegExp(`violated.*${name}`) })
+    .first()
+    .click()
+  await expect(shown.getByRole('heading')).toContainText(name)
 
   await user.button('bench.debug').click()
   await app.getByRole('menuitem', { name: t('story.withoutBug') }).click()

@@ -50,7 +50,9 @@ test('a full disk leaves the earlier file, and a trace that can be recovered', a
   const { out, bytes, whole: completeRun } = await earlierRun('a b.faultline')
   const begin = RunFileWriter.begin.bind(RunFileWriter)
   const halfOfThePages = Math.floor(bytes.length / 4096 / 2)
-  vi.spyOn(RunFileWriter, 'begin').mockImplementation((path, head) => begin(path, head, halfOfThePages))
+  vi.spyOn(RunFileWriter, 'begin').mockImplementation((path, head) =>
+    begin(path, head, { pageCountMax: halfOfThePages }),
+  )
   // Run the sources instead of the bundle, because the database page limit can be injected only there.
   let err = ''
   const print = (text: string): void => void (err += text)

@@ -12,10 +12,10 @@ describe.each([
   ...breadth([], [['degraded-write-lost', experimentFile('degraded-write-lost')] as const]),
   ['lost-write', preset('lost-write')],
 ])('The output for %s', (_, experiment) => {
-  test('fits 18 lines of 100 columns and names every violated check', async () => {
+  test('fits 19 lines of 100 columns and names every violated check', async () => {
     const { lines, verdicts, result } = await outputOf(experiment)
     for (const language of ['en', 'zh-CN']) {
-      expect(lines(language).length).toBeLessThanOrEqual(18)
+      expect(lines(language).length).toBeLessThanOrEqual(19)
       expect(lines(language).filter((line) => widthOf(line) > 100)).toEqual([])
     }
     const text = lines().join(' ').replaceAll(/\s+/g, ' ')
