@@ -381,6 +381,15 @@ test('the answer says how much of the time was lost outside the outage, if the t
   expect((await file('early-outage')).service.text).not.toContain('The other')
 })
 
+test('the rest of the lost time is not repeated after the sentence about a stranded client', async () => {
+  const cut = { kind: 'partition', shape: 'isolate', target: 'leader', clients: 'home' }
+  const faults = [{ ...cut, atMs: 2_000, untilMs: 5_000 }]
+  const { service } = await told(cluster('raft', { nodes: 3, workload: { clients: 3 }, faults }))
+  expect(service.harm!.kind).toBe('outage')
+  expect(service.text).toMatch(/c\d was not served/)
+  expect(service.text).not.toContain('The other')
+})
+
 test('writes that fail before and after an outage are said to fail at both times', async () => {
   const coded = (untilMs: number) => {
     const faults = [crash('n2', 1_000, untilMs), crash('n4', 2_500, 3_500), crash('n5', 2_500, 3_500)]

@@ -162,7 +162,7 @@ function harmStatement(run: MeasuredService, harm: Harm): Statement {
       ...harmTexts(run, harm),
       ...(waitsLonger ? [strandedText(run)] : []),
       ...otherHarms(run, harm),
-      ...(isOutage && !run.isRunning ? lossBeside(run) : []),
+      ...(isOutage && !waitsLonger && !run.isRunning ? lossBeside(run) : []),
       tallyOf(run, isOutage ? null : requests.refusal),
       ...(stalls.count > 0 ? [textFor('service.excused', stalls)] : []),
     ]),

@@ -302,7 +302,7 @@ function goToMove(atUs: number): Promise<void> {
 /* The chart stays in place, however long an answer is. The rest of a longer one scrolls. */
 @media (width > 900px) and (height <= 860px) {
   .fixed :deep(.three-answers) {
-    grid-template-columns: minmax(0, 5fr) minmax(0, 6fr) minmax(0, 12fr);
+    grid-template-columns: minmax(0, 5fr) minmax(0, 8fr) minmax(0, 10fr);
   }
 
   .fixed :deep(.three-answers > div) {
