@@ -98,6 +98,7 @@ for (const language of isSoak ? languages : []) {
     await takeLive(screen, 'summary', ['page.question.data', 'page.question.service', 'page.question.why'])
 
     await bench.choose('runs.export', 'addToReport.run', t)
+    await expect(button('app.openSaved').last()).toBeVisible()
 
     await camera.frame(720)
     await bench.openTab('experiment', t)
@@ -106,7 +107,8 @@ for (const language of isSoak ? languages : []) {
     await button('start.compare').click()
     await expect(app.getByTestId('fault-cell')).toHaveCount(9)
     await expect(app.getByTestId('comparison')).toHaveAttribute('aria-busy', 'false', { timeout: 60_000 })
-    for (const close of await app.getByRole('button', { name: t('app.dismiss') }).all()) await close.click()
+    const dismiss = app.getByRole('button', { name: t('app.dismiss') })
+    while ((await dismiss.count()) > 0) await dismiss.first().click()
     await takeLive(screen, 'compare', ['comparison.table.fault.leader-crash', 'comparison.table.addFault'])
 
     await app.getByLabel(t('year.switch')).check()
