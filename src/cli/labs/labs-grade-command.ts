@@ -32,6 +32,7 @@ import {
 import { returnClass } from '../../host/labs/grading/class-return.ts'
 import { gradescopeResults } from '../../host/labs/grading/gradescope.ts'
 import { gradeFolder, isGradedFile } from '../../host/labs/grading/lab-grading.ts'
+import { submittedLabId } from '../../host/labs/grading/submitted-lab.ts'
 import { findLab } from '../../host/labs/labs.ts'
 import { isFolder, listFolder, makeFolder, pathExists } from '../../platform/node/files.ts'
 import { defaultDataFolder } from '../../platform/node/folders.ts'
@@ -189,7 +190,7 @@ async function checkSubmissions(
 ): Promise<number> {
   const [{ csv, json, language }, { terminal }] = [flags, context]
   const gradebook = flags.gradebook === undefined ? null : readGradebookFile(flags.gradebook, flags.encoding)
-  const labs = loadLabRevisions(terminal, language, flags.labs)
+  const labs = loadLabRevisions(terminal, language, flags.labs, neededLabIds(found, flags))
   const lab = gradebook === null || flags.lab === undefined ? undefined : findLab(labs, flags.lab).id
   const grading = await gradeWithProgress(
     found,
@@ -227,6 +228,19 @@ async function checkSubmissions(
   if (isInterrupted) return reportInterruption(grading, flags, terminal)
   if (grading.refused.length > 0 || leavesOut) return exitCodes.badInput
   return grading.grades.every((grade) => grade.passed) ? exitCodes.ok : exitCodes.illegal
+}
+
+/** Null stands for a file whose lab only the grader can tell. */
+function neededLabIds({ files }: FoundSubmissions, { lab }: GradeFlags): (string | null)[] {
+  const ids = files.map(({ read }) => {
+    try {
+      return submittedLabId(submissionText(read()))
+    } catch (error) {
+      if (error instanceof UserError) return null
+      throw error
+    }
+  })
+  return lab === undefined ? ids : [...ids, lab]
 }
 
 /** Resolves to false if a student is left out of the reports that `--return` asks for. */
@@ -279,7 +293,7 @@ async function checkForGradescope(
 ): Promise<number> {
   const { lab: id, language } = flags
   if (id === undefined) throw new UserError(problemAt('--gradescope', textFor('grades.needsLab')))
-  const labs = loadLabRevisions(context.terminal, language, flags.labs)
+  const labs = loadLabRevisions(context.terminal, language, flags.labs, neededLabIds(found, flags))
   const lab = findLab(labs, id)
   // Gradescope puts the metadata beside the folder of the upload. The names inside that folder are the student's choice.
   const metadata = join(isFolder(folder) ? folder : dirname(folder), '..', 'submission_metadata.json')

@@ -1,14 +1,15 @@
 import { join, resolve } from 'node:path'
 import type { StoredTeacherPoints } from '../../contract/lab.ts'
 import { UserError } from '../../contract/user-error.ts'
+import { currentLabId } from '../../core/lab/revision.ts'
 import type { Language } from '../../core/text/language.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { isFolder, pathExists, listFolder } from '../../platform/node/files.ts'
 import { defaultDataFolder } from '../../platform/node/folders.ts'
 import { earlierRevisions } from '../../host/labs/files/lab-revisions.ts'
 import { teacherPointsFileName, TeacherPointsStore } from '../../host/labs/grading/teacher-points-store.ts'
-import { readAllLabs, readLab } from '../../host/labs/labs.ts'
-import { labFileName } from '../../host/presets/shipped-labs.ts'
+import { readAllLabs, readLab, teacherLabsFolder } from '../../host/labs/labs.ts'
+import { labFileName, labNamesIn, shippedLabsFolder } from '../../host/presets/shipped-labs.ts'
 import { warn, warnOfSkipped } from '../output/notice.ts'
 import type { Terminal } from '../output/terminal.ts'
 import { readTeacherCopy, revisionsInPackage } from '../../host/labs/handout/hand-out.ts'
@@ -24,8 +25,17 @@ export function loadLabs(terminal: Terminal, language: Language): Labs {
   return readAllLabs(defaultDataFolder(), warnOfSkipped(terminal, language))
 }
 
-/** Loads all labs, followed by their earlier revisions, for grading. Those in `given`, a folder or a `.faultlab`, take precedence. */
-export function loadLabRevisions(terminal: Terminal, language: Language, given?: string): Labs {
+/**
+ * Loads labs, followed by their earlier revisions, for grading. Those in `given`, a folder or a `.faultlab`, take precedence.
+ * Reading all takes seconds, so built-in labs that `ids` does not name are left out. If an id is null or unknown, all are
+ * read, so that the grader can say which there are.
+ */
+export function loadLabRevisions(
+  terminal: Terminal,
+  language: Language,
+  given?: string,
+  ids: readonly (string | null)[] = [null],
+): Labs {
   const dataFolder = defaultDataFolder()
   const isPackage = given !== undefined && pathExists(given) && !isFolder(given)
   const files = given === undefined || isPackage ? [] : labFilesIn(given)
@@ -39,8 +49,25 @@ export function loadLabRevisions(terminal: Terminal, language: Language, given?:
   const copies = new TeacherCopies(dataFolder)
   for (const problem of copies.problems.values()) report(problem)
   const own = copies.revisions.filter(({ id }) => ![...handedOut, ...folderLabs].some((lab) => lab.id === id))
-  const installed = [...folderLabs, ...loadLabs(terminal, language), ...earlierRevisions(dataFolder, files)]
-  return withTeacherCopies([...handedOut, ...own], installed)
+  const known = [...handedOut, ...own, ...folderLabs].map(({ id }) => id)
+  const wanted = knownIds(ids, [
+    ...known,
+    ...labNamesIn(shippedLabsFolder),
+    ...labNamesIn(teacherLabsFolder(dataFolder)),
+  ])
+  const current = readAllLabs(dataFolder, warnOfSkipped(terminal, language), wanted)
+  const earlier =
+    wanted?.flatMap((id) => earlierRevisions(dataFolder, files, id).filter((lab) => lab.id === id)) ??
+    earlierRevisions(dataFolder, files)
+  return withTeacherCopies([...handedOut, ...own], [...folderLabs, ...current, ...earlier])
+}
+
+/** The current ids of those labs; undefined unless all are known. */
+function knownIds(ids: readonly (string | null)[], known: readonly string[]): string[] | undefined {
+  const current = ids.map((id) => (id === null || known.includes(id) ? id : currentLabId(id)))
+  return current.every((id) => id !== null && known.includes(id))
+    ? [...new Set(current as string[])]
+    : undefined
 }
 
 function packagedRevisions(path: string): Labs {

@@ -54,13 +54,16 @@ export function readLabOrNothing(
   }
 }
 
-/** The bundled labs, followed by those in the data folder. */
+/** The bundled labs, or those of them that `onlyIds` names, followed by those in the data folder. */
 export function readAllLabs(
   dataFolder: string,
   onProblem: (sentence: string) => void,
-  presets = readPresets(onProblem),
+  onlyIds?: readonly string[],
 ): Lab[] {
-  const shipped = readLabs(onProblem, shippedLabsFolder, presets)
+  const presets = readPresets(onProblem)
+  const shipped = labNamesIn(shippedLabsFolder)
+    .filter((id) => onlyIds?.includes(id) ?? true)
+    .flatMap((id) => readLabOrNothing(joinPath(shippedLabsFolder, id, labFileName), onProblem, presets))
   const { labs, problems } = readTeacherLabs(dataFolder, presets)
   for (const problem of problems) onProblem(formatText(problem, 'en'))
   return [...shipped, ...labs]
