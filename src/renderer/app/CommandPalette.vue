@@ -38,7 +38,7 @@ const notices = useNotices()
 const query = ref('')
 const hasActions = computed(() => navigation.palette !== 'search')
 const about = computed(() => t(hasActions.value ? 'command.about' : 'start.find'))
-const { matches, isPending } = useCommandSearch(query, hasActions)
+const { matches, isPending } = useCommandSearch(query, hasActions, () => navigation.paletteIsOpen)
 const groups = computed((): readonly CommandGroup[] => {
   const address = query.value
   if (parseLink(address) === null) return matches.value

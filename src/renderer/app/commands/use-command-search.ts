@@ -69,6 +69,7 @@ const icons: Readonly<Record<string, IconName>> = {
 export function useCommandSearch(
   query: Ref<string>,
   hasActions: Readonly<Ref<boolean>>,
+  isOpen: () => boolean,
 ): {
   readonly matches: ComputedRef<readonly CommandGroup[]>
   readonly isPending: ComputedRef<boolean>
@@ -139,6 +140,7 @@ export function useCommandSearch(
     query,
     () => entries.value,
     ({ name, command }) => ({ ...textsOf(command, ''), weight: name === 'manual' ? manualWeight : 1 }),
+    isOpen,
   )
 
   const rankedCommands = computed(() =>

@@ -7,12 +7,13 @@ const rankedCountMax = 12
 
 /**
  * The items that best match the words of a query, best first; null until they are indexed. The first query loads the
- * search library, and the index is built between keystrokes.
+ * search library, unless `isExpected` has done so before, and the index is built between keystrokes.
  */
 export function useRankedSearch<T extends { readonly id: string }>(
   query: Readonly<Ref<string>>,
   items: () => readonly T[],
   textsOf: (item: T) => Omit<IndexedTexts, 'id'>,
+  isExpected: () => boolean = () => false,
 ): ComputedRef<readonly T[] | null> {
   const isWanted = computed(() => query.value.trim() !== '')
   const texts = computed(() => items().map((item) => ({ ...textsOf(item), id: item.id })))
@@ -27,7 +28,7 @@ export function useRankedSearch<T extends { readonly id: string }>(
   }
 
   watch(
-    () => (isWanted.value ? texts.value : null),
+    () => (isWanted.value || isExpected() ? texts.value : null),
     async (wanted, _before, onCleanup) => {
       if (wanted === null) return
       let isCurrent = true
