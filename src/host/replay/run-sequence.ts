@@ -30,7 +30,8 @@ export function sequenceOfRun(
   const info = protocolInfoOf(record.experiment)
   const isReplayed = trace.length <= replayedEventsMax && (runsCode || record.experiment.code === undefined)
   return sequenceOf({
-    trace,
+    // Each of the three passes would read and parse the file again.
+    trace: trace.length <= replayedEventsMax ? [...trace] : trace,
     verdict,
     nodes: nodeIds(record.experiment.nodes),
     isOpaque: record.experiment.system !== undefined,
