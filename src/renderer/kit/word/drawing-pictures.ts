@@ -41,7 +41,7 @@ export async function drawingPictures(
     body.lang = page.documentElement.lang
     body.style.cssText = `width: ${pageWidth + 2 * padding}px; padding: ${padding}px`
     const pictures = new Map<string, DrawingPicture>()
-    for (const html of drawings) {
+    for (const html of new Set(drawings)) {
       // XML has no place for these characters.
       body.innerHTML = html.replace(/[\p{Cs}\uFFFE\uFFFF]/gu, '\uFFFD')
       for (const part of body.querySelectorAll<HTMLElement>(':scope > *')) part.style.marginBlock = '0'

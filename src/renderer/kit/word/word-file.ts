@@ -30,7 +30,7 @@ interface Writing {
 const pictureHeightMax = 920
 
 /** Returns the file as base64. */
-export function wordFile(report: EditableReport, pictures: Writing['pictures']): Promise<string> {
+export async function wordFile(report: EditableReport, pictures: Writing['pictures']): Promise<string> {
   const writing: Writing = { pictures, numberings: [] }
   const body = report.sections.flatMap(({ number, title, blocks }) => {
     const content = blocks.flatMap((block, i) => partsOf(block, blocks[i + 1]?.kind === 'caption', writing))
@@ -57,7 +57,7 @@ export function wordFile(report: EditableReport, pictures: Writing['pictures']):
     ),
   ]
   const creator = xmlSafe(report.byline) || 'Faultline'
-  return Packer.toBase64String(
+  const bytes = await Packer.toArrayBuffer(
     new Document({
       title: xmlSafe(report.title),
       creator,
@@ -69,6 +69,7 @@ export function wordFile(report: EditableReport, pictures: Writing['pictures']):
       ],
     }),
   )
+  return new Uint8Array(bytes).toBase64()
 }
 
 function partsOf(block: EditableBlock, hasCaption: boolean, { pictures, numberings }: Writing): FileChild[] {
