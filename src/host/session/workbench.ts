@@ -366,11 +366,10 @@ export class Workbench {
 
   #reportClock(): void {
     const state = this.#session?.state
-    const isOnWallClock =
-      state !== undefined &&
-      !driverCapabilities[state.experiment.driver].hasVirtualTime &&
-      clockPhases.includes(state.phase)
-    setOnWallClock(isOnWallClock)
+    const isLive = state !== undefined && !driverCapabilities[state.experiment.driver].hasVirtualTime
+    const isOnWallClock = isLive && clockPhases.includes(state.phase)
+    // A paused run may resume at any moment, and must not meet a collection then.
+    setOnWallClock(isOnWallClock || (isLive && state.phase === 'paused'))
     this.#onWallClock?.(isOnWallClock ? state : null)
   }
 
