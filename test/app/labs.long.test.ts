@@ -191,7 +191,7 @@ test.runIf(isSoak)(
 )
 
 test.runIf(isSoak)(
-  'The minority lab fails a run without a partition, and passes one that isolates the leader',
+  'The minority lab fails a run without a partition, and passes one that cuts off the leader and a follower',
   async ({ app }) => {
     const user = await open(app, 'minority-cut-off', 'larger')
     await run(user)
@@ -200,7 +200,9 @@ test.runIf(isSoak)(
 
     await run(user)
     const leader = await user.leaderId()
-    await user.command('command.isolateLeader')
+    const [follower, ...others] = ['n1', 'n2', 'n3', 'n4', 'n5'].filter((node) => node !== leader)
+    const cut = { kind: 'partition', shape: 'groups', groups: [[leader, follower!], others] } as const
+    await app.host.request('session.inject', { ...cut, clients: 'home', atMs: 0, untilMs: null })
     await user.leaderId(leader)
     await user.runFor(2)
     await finishAndExpect(user, true)
@@ -223,7 +225,7 @@ test.runIf(isSoak)(
     await app.host.request('session.start', { ...experiment, durationSeconds: 3 })
     await user.runToEnd()
     await expectResult(user, false)
-    await expect(app.getByTestId('goals')).toContainText('Linearizability held')
+    await expect(app.getByTestId('goals')).toContainText(t('goals.experiment'))
 
     await user.run()
     await user.runToEnd()
