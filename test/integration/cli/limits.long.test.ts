@@ -19,6 +19,13 @@ const numbers = (length: number): string => many(length, (i) => i + 1).join()
 const raft = { name: 'Limits', protocol: 'raft', driver: 'simulated', durationSeconds: 2 }
 const crash = (atMs: number) => ({ kind: 'crash', target: 'n1', atMs, untilMs: atMs + 0.05 })
 const rateChange = (atMs: number) => ({ kind: 'traffic', ratePerSecond: 1, atMs })
+const farSites = {
+  sites: [
+    { name: 'a', nodes: ['n1', 'n2'] },
+    { name: 'b', nodes: ['n3'] },
+  ],
+  latencies: [{ between: ['a', 'b'], oneWayMs: 1_001 }],
+}
 const lab = (...steps: object[]) => ({ format: 11, id: 'long', title: { en: 'Long' }, steps })
 const question = (index: number) => ({ kind: 'free-text', id: `q${index}`, question: { en: 'Why?' } })
 const labPackage = (content: object) => ({ kind: 'faultline-lab', format: 1, files: [], ...content })
@@ -43,6 +50,19 @@ const cases: [string, string, () => Files, string][] = [
   ],
   ['clients', 'run a.json', () => ({ 'a.json': { ...raft, workload: { clients: 257 } } }), '256'],
   ['nodes', 'run a.json', () => ({ 'a.json': { ...raft, nodes: 10 } }), '9'],
+  [
+    'live nodes',
+    'run a.json',
+    () => ({ 'a.json': { ...raft, protocol: 'membership', driver: 'live', nodes: 21 } }),
+    '20',
+  ],
+  [
+    'sites',
+    'run a.json',
+    () => ({ 'a.json': { ...raft, sites: many(13, (i) => ({ name: `s${i}` })) } }),
+    '12',
+  ],
+  ['a distance', 'run a.json', () => ({ 'a.json': { ...raft, ...farSites } }), '1000'],
   ['threads', 'campaign a.json --workers 257', () => ({ 'a.json': raft }), '256'],
   ['runs', 'campaign a.json --seeds 100001', () => ({ 'a.json': raft }), '100000'],
   [
@@ -135,14 +155,23 @@ test.each(cases)('the command refuses %s beyond the limit', async (_, command, f
   expect([code, output]).toEqual([1, naming(limit)])
 })
 
+test('the command refuses a search beyond its depth', async () => {
+  const folder = scratchFolder()
+  writeFileSync(join(folder, 'a.json'), JSON.stringify(raft))
+  const command = (line: string) => inSmallHeap([...cliProgram, ...line.split(' ')], folder)
+  await command('run a.json -o a.faultline')
+  expect(await command('explore a.faultline --at 1s --steps 31')).toEqual({ code: 1, output: naming('30') })
+})
+
 const inline = (content: string) => ({ name: 'a.json', mediaType: '', encoding: 'utf8', content })
 const texts = (changed: object) => ({ ...emptyReportTexts, ...changed })
 const feedback = { step: 'why', points: 1, comment: 'x'.repeat(textLengthMax('comment') + 1) }
 
-/** The channel, its parameters and the limit. `LAB` and `REPORT` stand for the ids of new ones. */
+/** The channel, its parameters and the limit. `LAB`, `REPORT` and `PART` stand for the ids of new ones. */
 const requests: [string, unknown[], string][] = [
   ['grading.report', ['a', [feedback], 'en', false], String(textLengthMax('comment'))],
   ['grading.mergeMarks', [inline(' '.repeat(3_200_000))], '3 MB'],
+  ['reports.setPartTexts', ['REPORT', 'PART', { caption: 'x'.repeat(10_001), text: '' }], '10000'],
   ['editor.addPicture', ['LAB', 'svg', picture], '1 MB'],
   ['reports.setTexts', ['REPORT', texts({ title: 'x'.repeat(501) })], '500'],
   ['reports.setTexts', ['REPORT', texts({ conclusion: 'x'.repeat(100_001) })], '100000'],
@@ -157,9 +186,11 @@ test('the app refuses each request beyond its limit', async () => {
     import { createHost } from '${pathToFileURL(builtPath('host.js')).href}'
     const host = await createHost({ dataFolder: process.env.FAULTLINE_DATA, shell: 'browser', language: 'en' })
     const ids = { LAB: await host.request('editor.create', ['en']), REPORT: await host.request('reports.create', []) }
+    const run = await host.request('runs.simulate', [await host.request('experiments.parse', ['${JSON.stringify(raft)}']), null])
+    ids.PART = (await host.request('reports.add', [ids.REPORT, { kind: 'runs', runs: [run] }])).partId
     const answers = []
-    for (const [channel, [first, ...rest]] of JSON.parse(readFileSync('requests.json', 'utf8')))
-      answers.push(await host.request(channel, [ids[first] ?? first, ...rest]).catch(({ message }) => message))
+    for (const [channel, parameters] of JSON.parse(readFileSync('requests.json', 'utf8')))
+      answers.push(await host.request(channel, parameters.map((one) => ids[one] ?? one)).catch(({ message }) => message))
     await host.close()
     console.log(JSON.stringify(answers))`,
   )
