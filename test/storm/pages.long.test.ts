@@ -13,6 +13,8 @@ const [first = 0, count = breadth(1, 2_000)] = process.env.FAULTLINE_SANDBOXES?.
 const foundSeeds = [
   // After an outage, one key is unserved until the end.
   153,
+  // The clients wait for their writes, and then the reads lose their nodes too.
+  397,
   // The only request is slow, and then the traffic is off.
   591,
   // A request is in flight when the traffic goes off, and succeeds on time.

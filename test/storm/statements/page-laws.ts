@@ -228,8 +228,8 @@ export const laws = {
       page.steps.map(({ cluster }) => cluster),
       /(?:outage|period|no success)[^;]*? ([\d.]+) s/gi,
     )
-    // Unless it leads with the length, the answer rounds the start and the end, and the others round the length.
-    const slack = page.service.startsWith('Not for') ? 0 : 100_000
+    // Unless it gives the length, the answer rounds the start and the end, and the others round the length.
+    const slack = page.service.includes('an outage of') ? 0 : 100_000
     const isAnswered = (lengths: number[]): boolean => Math.abs(Math.max(0, ...lengths) - answered) <= slack
     // Where room is short, a label is the length alone.
     const bare = timesIn(page.labels, /^(\d+\.\d) s$/g).filter((length) => listed.includes(length))
@@ -238,6 +238,14 @@ export const laws = {
   'that length is the length of a zero of the curve'(page) {
     const us = answeredOutageUs(page)
     const [whole, zeros] = [{ fromUs: 0, untilUs: page.run.endUs }, timesWith(0, page)]
+    const timeWith = (state: string, zero: Period): number =>
+      coveredUs(
+        zero,
+        page.quorum.filter((span) => span.state === state),
+      )
+    // Of a zero in which reads could mostly be served, only the part without any quorum is an outage.
+    const isLostPart = (zero: Period): boolean =>
+      2 * timeWith('partial', zero) > lengthUs(zero) && Math.abs(us - timeWith('lost', zero)) <= 50_000
     // An outage may go on while nobody asks, and a zero while the answers are slow or only one client asks.
     const fits = (span: Period): boolean =>
       us <= lengthUs(span) + 50_000 &&
@@ -245,6 +253,7 @@ export const laws = {
         (zero) =>
           coveredUs(zero, [span]) > 0 &&
           (us >= lengthUs(zero) - 50_000 ||
+            isLostPart(zero) ||
             page.run.successesIn(zero).length > 0 ||
             !page.run.requestsAtEnd.some((item) => isMissed(item) && overlaps(item, zero)) ||
             lengthUs(span) > lengthUs(zero)),

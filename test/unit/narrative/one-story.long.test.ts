@@ -173,6 +173,23 @@ describe('while only the writes lack their nodes', () => {
     expect(both.measures.longestOutageMs).toBeGreaterThan(7_500)
   })
 
+  test('the rest of such a wait is an outage once the reads lack their nodes too', async () => {
+    const faults = [crash('n1', 2_000), ...['n2', 'n3', 'n4'].map((node) => crash(node, 9_500))]
+    const workload = { kind: 'kv', clients: 1, mix: { read: 20, write: 80 } }
+    const { measures, service } = await told(
+      cluster('dynamo', {
+        nodes: 4,
+        durationSeconds: 10,
+        config: { N: 4, R: 2, W: 4, sloppy: false },
+        workload,
+        faults,
+      }),
+    )
+    expect(measures.unservedKinds![0]!.zeros.at(-1)!.untilUs).toBe(10e6)
+    expect(measures.outages).toEqual([{ fromUs: 9.5e6, untilUs: 10e6, isOpen: true }])
+    expect(service.text).toContain('to the end')
+  })
+
   test('a run or a lab of 0.11.0 still meets a goal by those times, and a new one does not', async () => {
     const { recording, experiment } = await file('writes-only-down')
     const checks = [{ kind: 'measure', measure: 'outageMs', min: 500 }]

@@ -2,6 +2,7 @@
 import { countWhile } from '../../base/count-while.ts'
 import { byName, isOwnClient } from '../../model/identity.ts'
 import {
+  common,
   coveredBy,
   extentOf,
   lengthUs,
@@ -29,6 +30,14 @@ export interface UnservedKeys extends Span {
 export const shortestOutageUs = 100_000
 /** A longer wait than this many deadlines is an outage, however slow the successes around it were. */
 const paceDeadlinesMax = 10
+
+/** The parts of a zero in those spans that are long enough to be outages. */
+export function partsWithin(zero: Outage, spans: readonly Span[]): Outage[] {
+  return spans
+    .map((span) => common(zero, span))
+    .filter((part) => lengthUs(part) > shortestOutageUs)
+    .map((part) => ({ ...part, isOpen: zero.isOpen && part.untilUs === zero.untilUs }))
+}
 
 /**
  * An outage is a zero of the curve between two successes. For over 100 ms of it, either all clients lacked a quorum or a

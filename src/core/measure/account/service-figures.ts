@@ -18,7 +18,7 @@ import type { Measures } from '../measures.ts'
 import { accountOf, type ServiceAccount, type SpansByClient } from './account.ts'
 import { areaIn, curveOf, meanOver, settledUsOf } from './curve.ts'
 import { summedLosses, withReasons } from './lost-parts.ts'
-import { livenessStallsOf, outagesOf, unservedKeysOf } from './outages.ts'
+import { livenessStallsOf, outagesOf, partsWithin, unservedKeysOf } from './outages.ts'
 import { isMiss, type Request } from './request.ts'
 import { startOf, type StartupFacts } from './start-up.ts'
 import { kindOf, unservedKindsOf, type RequestKind } from './unserved-kinds.ts'
@@ -84,7 +84,11 @@ export function serviceOf(run: RunFacts): Service {
     (zero) => !(couldServeIn(zero, quorum) && lapsedKeys.some((span) => isMostlyIn(zero, span))),
   )
   const unservedKinds = partial.length === 0 ? [] : unservedKindsOf(account, history, zeros)
-  const outages = zeros.filter((zero) => !unservedKinds.some((span) => span.zeros.includes(zero)))
+  const outages = zeros.flatMap((zero) =>
+    unservedKinds.some((span) => span.zeros.includes(zero))
+      ? partsWithin(zero, timesOf(quorum, 'lost'))
+      : zero,
+  )
   // While all writes fail, a key that nobody happened to read is no worse off than the others.
   const unservedKeys = lapsedKeys.filter((keys) => !unservedKinds.some((span) => isMostlyIn(keys, span)))
   const periods = periodsOf(account, movesUs, misses, outages)

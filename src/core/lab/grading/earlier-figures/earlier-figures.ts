@@ -7,7 +7,7 @@ import { consistencyOptions } from '../../../experiment/consistency-options.ts'
 import { withoutFalseZeros } from '../../../experiment/uncounted-damage.ts'
 import { ConsistencyMeter } from '../../../measure/consistency/consistency-meter.ts'
 import { isLate, type Request } from '../../../measure/account/request.ts'
-import { lengthUs } from '../../../measure/availability/spans.ts'
+import { lengthUs, overlapUs } from '../../../measure/availability/spans.ts'
 import type { LabMeasure } from '../../../measure/metric-keys.ts'
 import type { FaultSpan, LabRun, LabRunData } from '../../run/run-data.ts'
 import { earlierService, type EarlierService } from './service.ts'
@@ -35,7 +35,12 @@ export function earlierReadings({ rules }: LabRunData): ((runData: LabRunData) =
 function withEarlierOutages(runData: LabRunData): LabRunData {
   const { measures, rules } = runData
   if (!rules.hasEarlierOutages || measures.unservedKinds === undefined) return runData
-  const outages = [...measures.outages, ...measures.unservedKinds.flatMap(({ zeros }) => zeros)]
+  const zeros = measures.unservedKinds.flatMap((kind) => kind.zeros)
+  // A part of such a zero may be an outage today.
+  const outages = [
+    ...measures.outages.filter((one) => zeros.every((zero) => overlapUs(one, zero) <= 0)),
+    ...zeros,
+  ]
   outages.sort((a, b) => a.fromUs - b.fromUs)
   const longestOutageMs = Math.max(0, ...outages.map(lengthUs)) / 1000
   return { ...runData, measures: { ...measures, outages, longestOutageMs } }
