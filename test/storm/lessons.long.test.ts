@@ -31,7 +31,11 @@ const lessons: Record<string, readonly [string, RegExp, RegExp, RegExp?]> = {
     /^[\d.]+ s lost\. (?!No request succeeded)/,
     /^Injected bug: Any node serves reads from its local state/,
   ],
-  'distant-eager-node': ['safe', /^Not for/, /n3 needs 2 votes .* n1 and n2 are delayed/],
+  'distant-eager-node': [
+    'safe',
+    /No request succeeded .* an outage of/,
+    /n3 needs 2 votes .* n1 and n2 are delayed/,
+  ],
   'upgrade-with-bad-link': [
     'safe',
     /an outage of 3\.\d s/,
@@ -39,12 +43,12 @@ const lessons: Record<string, readonly [string, RegExp, RegExp, RegExp?]> = {
   ],
   'leader-in-minority': [
     'safe',
-    /an outage of 1\.0 s\. .* c1 and c5 were not served for up to 4\.\d s/,
-    /^Some clients were cut off.* The leader n5 was cut off, and n\d took over/,
+    /an outage of 1\.0 s\. c1 and c5 were not served for up to 4\.\d s/,
+    /^The leader n5 was cut off, and n\d took over/,
   ],
   'two-empty-servers': [
     'lost',
-    /^Not for/,
+    /No request succeeded .* an outage of/,
     /disk is wiped forgets .* wipe of n2.* wipe of n3/,
     /leader changes:? 0/i,
   ],
@@ -106,10 +110,10 @@ const lessons: Record<string, readonly [string, RegExp, RegExp, RegExp?]> = {
     /^Requests needed the participant n3, which was down/,
   ],
   'coordinator-crash': ['safe', /an outage of 4\.\d s/, /the coordinator n1: n1 is down/, /leader changes/i],
-  'lossy-multi-paxos': ['safe', /^Not for/, /40 % message loss.* were lost/],
+  'lossy-multi-paxos': ['safe', /No request succeeded .* an outage of/, /40 % message loss.* were lost/],
   'pbft-crash-and-liar': [
     'safe',
-    /^Not for/,
+    /No request succeeded .* an outage of/,
     /^n1 and n3 were faulty, but the protocol tolerates only 1\..* crash of n3.* together\./,
   ],
   'shard-without-majority': [

@@ -97,7 +97,7 @@ test.each(
         durationSeconds: 5,
         faults: [1000, 2000, 2500].map((atMs, i) => ({ ...crash(`n${i + 1}`), atMs, untilMs: 3500 })),
       },
-      /^Requests needed \d nodes, but n1, n2 and n3 were down\. In force: .* of n1 .* of n2 .* of n3 /,
+      /^Requests needed \d nodes, but n1, n2 and n3 were down\. Caused by .* of n1 .* of n2 .* of n3 /,
     ],
   ] as const),
 )('%s', async (name, file, why) => {

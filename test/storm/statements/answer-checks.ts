@@ -26,10 +26,11 @@ export function checkText(
 ): void {
   let rest = text
   for (const [pattern, holds] of sentences) {
-    const match = pattern.exec(rest)
-    if (match === null) continue
-    expect(holds(...match.slice(1)), `${question}: ${match[0].replaceAll(/\d+(\.\d+)?/g, 'N')}`, text)
-    rest = rest.replace(pattern, '')
+    // A sentence may stand twice: for the harm, and for the other times of its kind.
+    const everywhere = new RegExp(pattern, `${pattern.flags}g`)
+    for (const match of rest.matchAll(everywhere))
+      expect(holds(...match.slice(1)), `${question}: ${match[0].replaceAll(/\d+(\.\d+)?/g, 'N')}`, text)
+    rest = rest.replace(everywhere, '')
   }
   expect(/^[ .]*$/.test(rest), `${question}: a sentence that the checker does not know`, rest)
 }

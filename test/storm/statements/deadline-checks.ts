@@ -43,6 +43,10 @@ export function checkDeadlines(trial: Trial): FalseStatement[] {
     const isSamePeriod = isSameHarm && other.period === own!.period
     // The deadline decides which preemptions fall into a disruption.
     const isSame = other.rule === own!.rule || [own!.rule, other.rule].includes('preemptions')
-    return isSamePeriod && !isSame ? { kind: 'a deadline changes the mechanism', detail: [own, other] } : []
+    // A longer deadline may forgive a stranded client's waits, and leave only the failover that both state.
+    const saysLess = own!.rule === 'stranded-clients' && own!.sentences.includes(other.sentences[0]!)
+    return isSamePeriod && !isSame && !saysLess
+      ? { kind: 'a deadline changes the mechanism', detail: [own, other] }
+      : []
   })
 }
