@@ -108,8 +108,9 @@ export function statedDifferences({ differences, ranked, rows }: Comparison): Di
 export function outcomeSentences(w: RowWording): Sentence[] {
   const { ranked, rows } = w.comparison
   const cellOf = (row: number): CellOutcome => rows[row]!.outcome!
+  const bySeconds = rowsBySeconds(w)
   const tried = ranked
-    .filter((row) => rows[row]!.outcome?.hasFault === true && cellOf(row).outcome !== null)
+    .filter((row) => rows[row]!.outcome?.hasFault === true && !bySeconds.includes(row))
     .sort((a, b) => a - b)
   return groups(tried, (row) =>
     waitsForRepair(cellOf(row)) && cellOf(row).isSlow ? 'slow' : cellOf(row).outcome!,
@@ -134,18 +135,23 @@ export function outcomeSentences(w: RowWording): Sentence[] {
 
 /** Whether a row has lost time under faults that give it no outcome. */
 function hasOnlySeconds(w: RowWording): boolean {
-  return unsettledRows(w).length > 0
+  return rowsBySeconds(w).length > 0
 }
 
-function unsettledRows({ comparison: { ranked, rows } }: RowWording): number[] {
-  return ranked
-    .filter((row) => rows[row]!.outcome?.hasFault === true && rows[row]!.outcome.outcome === null)
-    .sort((a, b) => a - b)
+/**
+ * The rows without an outcome, and beside them those that recover. A fault can be long enough for the outcome of one
+ * system and not of another, and "recovers" for only one would suggest that the other does not.
+ */
+function rowsBySeconds({ comparison: { ranked, rows } }: RowWording): number[] {
+  const having = (outcome: CellOutcome['outcome']): number[] =>
+    ranked.filter((row) => rows[row]!.outcome?.hasFault === true && rows[row]!.outcome.outcome === outcome)
+  const unsettled = having(null)
+  return unsettled.length === 0 ? [] : [...unsettled, ...having('recovers')].sort((a, b) => a - b)
 }
 
 /** The seconds of those rows, without a ranking. */
 export function lossSentence(w: RowWording): Sentence[] {
-  const rows = unsettledRows(w)
+  const rows = rowsBySeconds(w)
   return rows.length === 0 ? [] : w.about(rows, 'headline.lost', { time: secondsOf(w, rows) })
 }
 

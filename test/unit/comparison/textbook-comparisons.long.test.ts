@@ -41,13 +41,13 @@ const lessons: readonly Lesson[] = [
       'With Three-phase commit, safety was violated, but not with Two-phase commit. With Two-phase commit, transactions were blocked',
     ...commitProtocols,
     finds:
-      /^With Three-phase commit, .*\(AC1\).* violated in \d+ of .* With Two-phase commit, a transaction is blocked/,
+      /^With Three-phase commit, .*Agreement.* violated in \d+ of .* With Two-phase commit, a transaction is blocked/,
     adds: /With Two-phase commit, safe data is guaranteed\./,
     never: /the time lost is|an answer takes/,
   },
   {
     name: 'raft-against-multi-paxos',
-    headline: 'In both cases, service recovers by itself',
+    headline: 'In both cases, clients lose',
     path: 'protocol',
     values: ['raft', 'multi-paxos'],
     finds: /^In \d+ seeds, no clear difference was found in time lost, .* per answer\./,
@@ -65,14 +65,15 @@ const lessons: readonly Lesson[] = [
     path: 'nodes',
     values: [3, 5, 7],
     headline: 'With 3 nodes, service waits for the repair',
-    finds: /^With 7 nodes, an answer takes [\d.]+ messages, against [\d.]+ with 5 nodes\./,
+    finds:
+      /^With 3 nodes, the time lost is .* With 7 nodes, an answer takes [\d.]+ messages, against [\d.]+ with 5 nodes\./,
   },
   {
     name: 'three-or-four-nodes',
     path: 'nodes',
     values: [3, 4, 5],
     headline: 'With 3 nodes or 4 nodes, service waits for the repair',
-    finds: /^With 4 nodes, an answer takes .* with 3 nodes\./,
+    finds: /^With 3 nodes or 4 nodes, the time lost is .* With 4 nodes, an answer takes .* with 3 nodes\./,
   },
   {
     name: 'quorums-with-siblings',
@@ -111,7 +112,7 @@ const lessons: readonly Lesson[] = [
     path: 'changes',
     values: ['config.R=1;config.W=1', 'config.R=2;config.W=2', 'config.R=1;config.W=3'],
     finds:
-      /^With read quorum = 1 and write quorum = 1, reads are stale .* Service that waits for the repair is not ranked/,
+      /^With read quorum = 1 and write quorum = 1, reads are stale .* write quorum = 3, the time lost is/,
     never: /write quorum = [23], reads are stale|write quorum = 2, the time lost is/,
   },
   {
@@ -185,7 +186,7 @@ function campaignOf(given: unknown, { path, values }: GridAxis, seedCount: numbe
   return file
 }
 
-const sample = ['commit-coordinator-crash', 'ring-against-modulo']
+const sample = ['commit-coordinator-crash', 'raft-against-multi-paxos', 'ring-against-modulo']
 
 test.each(lessons.filter(({ name }) => isSoak || sample.includes(name)))(
   "$name concludes with the textbook's lesson",
