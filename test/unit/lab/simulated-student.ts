@@ -92,6 +92,10 @@ export class SimulatedStudent {
 
   /** Makes an advised move that acts on the run. */
   follow(move: AdvisedMove): this {
+    // The screen refuses one fault too many, and asks to end an earlier one first.
+    const addsFault = ['crash', 'wipe', 'omit', 'cut', 'isolate'].includes(move.kind)
+    if (addsFault && this.activeFaults.length >= offeredMoves(this.#step).atOnce)
+      return this.heal(this.activeFaults[0])
     if (move.kind === 'crash' || move.kind === 'wipe')
       return this.inject({ kind: move.kind, target: move.nodes[0]! })
     if (move.kind === 'omit')

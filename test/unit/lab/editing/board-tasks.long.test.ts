@@ -35,7 +35,9 @@ test.each(freePlays)('random moves on $id reach the same position in their puzzl
     const [free, random] = [new Play(play), prng(seed, id)]
     for (let count = 0; count < 14; count++) {
       // A drop takes a millisecond and an isolation's losses take none, which shifts the timers that a wait fires.
-      const legal = free.legalMoves().filter(({ kind }) => kind !== 'wait')
+      // SWIM also draws its peers from the time.
+      const shifted = id.startsWith('membership.swim') ? ['wait', 'isolate'] : ['wait']
+      const legal = free.legalMoves().filter(({ kind }) => !shifted.includes(kind))
       const byKind = [...Map.groupBy(legal, ({ kind }) => kind).values()]
       free.take(random.pick(random.pick(byKind)).text)
     }
