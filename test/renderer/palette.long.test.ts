@@ -55,6 +55,14 @@ async function choose(query: string): Promise<void> {
   await flushPromises()
 }
 
+test('An earlier action that reaches its screen late leaves the palette and its query alone', async () => {
+  await openPalette(null)
+  await firstResultFor('quorum')
+  useNavigation().go({ view: 'runs' })
+  await flushPromises()
+  expect(body.find('input').element.value).toBe('quorum')
+})
+
 const commandQueries = [
   ['export', '导出', 'export-file'],
   ['report', '报告', 'export-report'],

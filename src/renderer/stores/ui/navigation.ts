@@ -52,7 +52,6 @@ export const useNavigation = defineStore('navigation', () => {
   function go(to: ScreenRoute, tab: StageView | null = place.tab): void {
     if (to.view !== route.value.view) notices.dismissAddressErrors()
     place.go({ route: to, tab })
-    paletteIsOpen.value = false
   }
 
   return {
