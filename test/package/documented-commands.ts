@@ -138,6 +138,8 @@ function addReadersFiles(home: string, { packageFolder }: Installation): void {
   cpSync(join(rootFolder, 'test/inputs/documented'), home, { recursive: true })
   symlinkSync(join(packageFolder, 'resources'), join(home, 'resources'))
   for (const name of ['class', 'my-lab']) mkdirSync(join(home, name))
+  // A hand-out records its version in the lab's folder.
+  chmodSync(join(home, 'my-lab'), 0o777)
   writeFileSync(join(home, 'class/student-1.handin'), submission)
   writeFileSync(join(home, 'submissions.zip'), zipSync({ 'student-1.handin': submission }))
   const lab = JSON.parse(
