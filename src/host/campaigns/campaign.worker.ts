@@ -27,4 +27,5 @@ const calls = {
 }
 export type CampaignCalls = typeof calls
 serveCalls(thisThread().port, calls)
-shrinkHeapWhenIdle()
+// The collection costs some optimized code, and the next table a fifth more time, so it outwaits a user between two edits.
+shrinkHeapWhenIdle(15_000)

@@ -10,11 +10,8 @@ import { getHeapStatistics } from 'node:v8'
 import { getEnvironmentData, setEnvironmentData, threadId } from 'node:worker_threads'
 
 const key = 'faultline.isOnWallClock'
-/**
- * A thread without a collection for this long is idle. Threads that rest together take turns, so that a click meets at
- * most one of their collections.
- */
-const idleMs = 3_000 + 100 * (threadId % 12)
+/** Threads that rest together take turns, so that a click meets at most one of their collections. */
+const turnMs = 100 * (threadId % 12)
 /** A heap that has grown by less is not worth the pause. */
 const growthBytesMin = 8 * 2 ** 20
 
@@ -33,15 +30,15 @@ export function setOnWallClock(isOn: boolean): void {
   if (isOnWallClock !== undefined) Atomics.store(isOnWallClock, 0, Number(isOn))
 }
 
-/** Makes this thread take part, until the returned function is called. */
-export function shrinkHeapWhenIdle(): () => void {
+/** Makes this thread take part, until the returned function is called. It is idle after `idleMs` without a collection. */
+export function shrinkHeapWhenIdle(idleMs = 3_000): () => void {
   const flag = isOnWallClock
   if (flag === undefined) return () => undefined
   const timer = setTimeout(() => {
     if (getHeapStatistics().total_physical_size - shrunkBytes < growthBytesMin) return
     if (Atomics.load(flag, 0) === 1) timer.refresh()
     else shrinkHeap()
-  }, idleMs).unref()
+  }, idleMs + turnMs).unref()
   const collections = new PerformanceObserver(() => timer.refresh())
   collections.observe({ type: 'gc' })
   return () => {
