@@ -77,7 +77,9 @@ function costOf(file: string, options: readonly string[] = []): Cost {
     ...options,
   ]
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' })
-  if (status !== 0) throw new Error(`check failed: ${stdout}${stderr}`)
+  // A log whose columns are guessed has no verdict, and exits with 3.
+  const isGuessed = file.endsWith('.jsonl') && options.length === 0
+  if (status !== (isGuessed ? 3 : 0)) throw new Error(`check failed: ${stdout}${stderr}`)
   const { userCPUTime, systemCPUTime, maxRSS } = JSON.parse(
     stderr.split('\n').at(-1)!,
   ) as NodeJS.ResourceUsage
