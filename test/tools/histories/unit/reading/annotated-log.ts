@@ -22,4 +22,6 @@ export function annotatedLog(count: number): string {
 export const annotatedOptions = [
   ...['--map', 'error: *=info'],
   ...['--map', 'revision=ignore,version=ignore,term=ignore,leader=ignore,attempt=ignore'],
+  ...['--map', 'client=process,op=f,key=key,value=value,start_ms=call_ms,end_ms=return_ms'],
+  ...['--map', 'op: put=write, get=read'],
 ]
