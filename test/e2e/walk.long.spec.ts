@@ -13,6 +13,7 @@ test(`A random walk from seed ${seed} meets no wrong error`, { tag: '@soak' }, a
   await info.attach('actions', { body: actions.join('\n') })
   const rightErrors = [
     t('editor.correctFirst', { fields: '' }),
+    t('myLabs.noBoardMoves'),
     t('labs.runLocked', { number: '#' }).split('#')[0]!,
   ]
   const wrong = problems
