@@ -1,12 +1,12 @@
 import { join, resolve } from 'node:path'
 import type { StoredTeacherPoints } from '../../contract/lab.ts'
 import { UserError } from '../../contract/user-error.ts'
-import { currentLabId } from '../../core/lab/revision.ts'
 import type { Language } from '../../core/text/language.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { isFolder, pathExists, listFolder } from '../../platform/node/files.ts'
 import { defaultDataFolder } from '../../platform/node/folders.ts'
 import { earlierRevisions } from '../../host/labs/files/lab-revisions.ts'
+import { knownIds } from '../../host/labs/grading/submitted-lab.ts'
 import { teacherPointsFileName, TeacherPointsStore } from '../../host/labs/grading/teacher-points-store.ts'
 import { readAllLabs, readLab, teacherLabsFolder } from '../../host/labs/labs.ts'
 import { labFileName, labNamesIn, shippedLabsFolder } from '../../host/presets/shipped-labs.ts'
@@ -60,14 +60,6 @@ export function loadLabRevisions(
     wanted?.flatMap((id) => earlierRevisions(dataFolder, files, id).filter((lab) => lab.id === id)) ??
     earlierRevisions(dataFolder, files)
   return withTeacherCopies([...handedOut, ...own], [...folderLabs, ...current, ...earlier])
-}
-
-/** The current ids of those labs; undefined unless all are known. */
-function knownIds(ids: readonly (string | null)[], known: readonly string[]): string[] | undefined {
-  const current = ids.map((id) => (id === null || known.includes(id) ? id : currentLabId(id)))
-  return current.every((id) => id !== null && known.includes(id))
-    ? [...new Set(current as string[])]
-    : undefined
 }
 
 function packagedRevisions(path: string): Labs {

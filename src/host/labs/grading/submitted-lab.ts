@@ -25,3 +25,11 @@ export function revisionsFor(id: string | null, revisionsOf: (id: string) => Lab
   if (id === null) return null
   return [id, currentLabId(id)].map((name) => revisionsOf(name)).find((labs) => labs.length > 0) ?? null
 }
+
+/** The current ids of those labs; undefined unless all are known. */
+export function knownIds(ids: readonly (string | null)[], known: readonly string[]): string[] | undefined {
+  const current = ids.map((id) => (id === null || known.includes(id) ? id : currentLabId(id)))
+  return current.every((id) => id !== null && known.includes(id))
+    ? [...new Set(current as string[])]
+    : undefined
+}
