@@ -2,7 +2,6 @@
 import { join } from 'node:path'
 import type { Locator } from '@playwright/test'
 import { t } from '../e2e/screen-text.ts'
-import { Workbench } from '../e2e/workbench.ts'
 import type { Started } from './fresh-window.ts'
 
 type Action = () => Promise<unknown>
@@ -17,9 +16,11 @@ export const after = (step: Action, prepare: Prepare) => () => step().then(prepa
 
 /** `folder` has the files that are opened. */
 export function actionsIn({ page, drop }: Pick<Started, 'page' | 'drop'>, folder: string) {
+  // A search by name reads the `labels` of every button in its scope. Each is a live list, which slows all later changes of the page.
   const dismissNotices = (): Promise<void> =>
-    new Workbench(page)
-      .button('app.dismiss')
+    page
+      .locator(notice)
+      .getByRole('button', { name: t('app.dismiss'), exact: true })
       .evaluateAll((all: HTMLElement[]) => all.forEach((one) => one.click()))
   return {
     follow: (hash: string) => () => () => page.evaluate((to) => void (location.hash = to), hash),
