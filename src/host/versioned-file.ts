@@ -28,6 +28,8 @@ export interface StoredFormat<T> {
   readonly merge?: (current: T, restored: T) => T
   /** Whether a sync tool's copy of the file is offered for restoring, because the two cannot be joined. */
   readonly offersCopies?: boolean
+  /** A long list, of which a write replaces few items. Each item must be immutable, and valid whatever the others are. */
+  readonly longList?: keyof T & string
 }
 
 /** The part of a file that concerns its state, whatever it contains. */
@@ -46,6 +48,8 @@ export class VersionedFile<T extends object> {
   #text: string | null = null
   #content: T | null = null
   #problem: CatalogueText | null = null
+  /** The text of each item of the long list that a write has validated. */
+  readonly #itemTexts = new WeakMap<object, string>()
 
   constructor(path: string, stored: StoredFormat<T>) {
     this.#path = path
@@ -95,12 +99,7 @@ export class VersionedFile<T extends object> {
   write(content: T): void {
     const [path, format] = [this.#path, this.#stored.number]
     if (this.isNewer) throw this.#tooNew()
-    const text = this.#textOf(content)
-    try {
-      parse(text, this.#stored)
-    } catch (error) {
-      throw new UserError(textFor('file.invalidNotSaved', { path, reason: reasonOf(error) }))
-    }
+    const text = this.#validTextOf(content)
     if (this.#formatOnDisk < format && pathExists(path)) this.#keepOlderFormat()
     writeAtomically(path, text)
     this.#formatOnDisk = format
@@ -168,6 +167,29 @@ export class VersionedFile<T extends object> {
 
   #textOf(content: T): string {
     return `${JSON.stringify({ format: this.#stored.number, ...content }, null, 2)}\n`
+  }
+
+  /** Equal to `#textOf`, but validates and serializes each item of the long list only once. */
+  #validTextOf(content: T): string {
+    const name = this.#stored.longList
+    if (name === undefined) return this.#validated(this.#textOf(content))
+    const items = content[name] as readonly object[]
+    const added = items.filter((item) => !this.#itemTexts.has(item))
+    this.#validated(this.#textOf({ ...content, [name]: added }))
+    for (const item of added)
+      this.#itemTexts.set(item, `\n${JSON.stringify(item, null, 2)}`.replaceAll('\n', '\n    '))
+    const list = items.length === 0 ? '[]' : `[${items.map((item) => this.#itemTexts.get(item)).join()}\n  ]`
+    const member = `\n  "${name}": `
+    return this.#textOf({ ...content, [name]: [] }).replace(`${member}[]`, () => member + list)
+  }
+
+  #validated(text: string): string {
+    try {
+      parse(text, this.#stored)
+      return text
+    } catch (error) {
+      throw new UserError(textFor('file.invalidNotSaved', { path: this.#path, reason: reasonOf(error) }))
+    }
   }
 
   /** The copy from an earlier upgrade may have work that the file has since lost, so it gets a number. */

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
 import { noDecisions } from '../../../src/core/lab/grading/teacher-points.ts'
 import { parseMarksFile, TeacherPointsStore } from '../../../src/host/labs/grading/teacher-points-store.ts'
+import { storedFormats } from '../../../src/host/stored-formats.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
 
 const author = { student: 'Student 001', studentId: null, lab: 'lab' }
@@ -74,4 +75,19 @@ test('a file that is corrupt or of a newer format is reported and kept', () => {
   writeFileSync(path, '{"format": 99}')
   expect(() => new TeacherPointsStore(path).mark([sheet({ a: 1 }, 1)])).toThrow('newer version')
   expect(readFileSync(path, 'utf8')).toBe('{"format": 99}')
+})
+
+test('a write that replaces one sheet validates it, and gives the same file as a write of all', () => {
+  const path = join(scratchFolder(), 'teacher-points.json')
+  const store = new TeacherPointsStore(path)
+  const other = { ...sheet({ a: 1 }, 1, '$& 多\n  "sheets": []'), submission: 'second' }
+  for (const sheets of [[], [sheet({ a: 1 }, 1), other], [sheet({ a: 2 }, 2, 'Two')]]) {
+    store.mark(sheets)
+    const whole = { format: storedFormats.teacherPoints, ...store.file.content }
+    expect(readFileSync(path, 'utf8')).toBe(`${JSON.stringify(whole, null, 2)}\n`)
+  }
+  const invalid = [sheet({ a: 3 }, 3.5)]
+  expect(() => store.mark(invalid)).toThrow('maximum of 3')
+  expect(() => store.mark(invalid)).toThrow('maximum of 3')
+  expect(new TeacherPointsStore(path).read().sheets).toEqual([sheet({ a: 2 }, 2, 'Two'), other])
 })

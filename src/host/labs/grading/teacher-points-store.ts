@@ -42,6 +42,7 @@ const format: StoredFormat<StoredDecisions> = {
   ],
   validate: (content) => validateWith(teacherPointsGuard, content),
   merge: joined,
+  longList: 'sheets',
 }
 
 /** Every use joins what a sync tool has put in the file's place, or beside it. */

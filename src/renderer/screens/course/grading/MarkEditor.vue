@@ -71,21 +71,28 @@ const canUndo = computed(
   () => !isSameFeedback(arrival.value, noFeedback) && !isSameFeedback(arrival.value, feedback.value),
 )
 
-const givenTo = (other: Student): Feedback =>
-  other.key === student.key ? feedback.value : feedbackOf(other.graded)
-const usersOf = (given: Feedback): Student[] =>
-  students.filter((other) => isSameFeedback(givenTo(other), given))
+/** The other students by their feedback, which no letter of this comment changes. */
+const classmates = computed(() =>
+  Map.groupBy(
+    students.filter(({ key }) => key !== student.key),
+    (other) => keyOf(feedbackOf(other.graded)),
+  ),
+)
+const keyOf = ({ points, comment }: Feedback): string => `${points} ${comment}`
+const classmatesWith = (given: Feedback): Student[] => classmates.value.get(keyOf(given)) ?? []
 const sharers = computed(() => {
   const isEdited =
     shared.value.comment !== '' &&
     feedback.value.comment !== '' &&
     !isSameFeedback(shared.value, feedback.value)
-  return isEdited ? usersOf(shared.value) : []
+  return isEdited ? classmatesWith(shared.value) : []
 })
-const offered = computed(() => {
-  const counts = Map.groupBy(students, (other) => JSON.stringify(givenTo(other)))
-  return reusable.value.map((given) => ({ given, count: counts.get(JSON.stringify(given))?.length ?? 0 }))
-})
+const offered = computed(() =>
+  reusable.value.map((given) => ({
+    given,
+    count: classmatesWith(given).length + Number(isSameFeedback(given, feedback.value)),
+  })),
+)
 const quickPoints = computed(() => {
   const { pointsMax } = graded.value
   const whole = Number.isInteger(pointsMax) && pointsMax <= 5
@@ -193,13 +200,13 @@ function focus(): void {
 /** A comment that its only student's edit has left unused gives its key to the edited one. */
 function addNewComments(): void {
   const inUse = new Map(
-    students.map((other) => feedbackOf(other.graded)).map((given) => [JSON.stringify(given), given]),
+    students.map((other) => feedbackOf(other.graded)).map((given) => [keyOf(given), given]),
   )
   const added = [...inUse.values()].filter(
     (given) => given.comment.trim() !== '' && !reusable.value.some((known) => isSameFeedback(known, given)),
   )
   const isEdited = (given: Feedback): boolean =>
-    isSameFeedback(given, shared.value) && !inUse.has(JSON.stringify(given))
+    isSameFeedback(given, shared.value) && !inUse.has(keyOf(given))
   reusable.value = [
     ...reusable.value.map((given) => (isEdited(given) ? (added.shift() ?? given) : given)),
     ...added,
