@@ -504,3 +504,36 @@ test('submissions that are added before their lab are graded once it is there', 
   await expect(app.getByTestId('class-grid')).toBeVisible()
   await expect(app.getByRole('alert')).toHaveCount(0)
 })
+
+test('a large class has only the rows near the view in the page, and all of them for the arrow keys and on paper', async ({
+  app,
+}) => {
+  const teacher = await Teacher.start(app)
+  const works = Array.from({ length: 61 }, (_, index) => workOf(index + 1))
+  const files: Record<string, Buffer> = {}
+  for (const work of works) {
+    const submission = JSON.parse(await submissionText({ ...work, one: null, two: 2 })) as object
+    files[`${work.studentId}.handin`] = Buffer.from(JSON.stringify({ ...submission, runs: {} }))
+  }
+  await app.dropFiles(files)
+  await app.settle()
+  const [first, last] = [works[0]!, works.at(-1)!]
+  await expect(app.getByTestId('class-grid')).toHaveAttribute('aria-rowcount', '62')
+  await expect(teacher.row(last)).toHaveCount(0)
+
+  await teacher.row(first).getByRole('button').first().press('ArrowRight')
+  await teacher.cell(first, 'predict').press('ArrowRight')
+  for (const work of works) await teacher.cell(work, 'one').press('ArrowDown')
+  expect(document.activeElement).toBe(teacher.cell(last, 'one').element())
+  await expect(teacher.row(last)).toHaveAttribute('aria-rowindex', '62')
+  await expect(app.locator('tbody [tabindex="0"]')).toHaveCount(1)
+
+  await teacher.cell(last, 'why').click()
+  await teacher.button('class.toClass').click()
+  expect(document.activeElement).toBe(teacher.cell(last, 'why').element())
+
+  dispatchEvent(new Event('beforeprint'))
+  await expect(app.getByTestId('total')).toHaveCount(61)
+  dispatchEvent(new Event('afterprint'))
+  await expect(teacher.row(works.at(-2)!)).toHaveCount(0)
+})

@@ -1,24 +1,26 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, useTemplateRef } from 'vue'
+import { computed, nextTick, onMounted, ref, shallowRef, useTemplateRef } from 'vue'
 import { isPrediction } from '../../../../core/lab/grading/answers.ts'
-import { roundedPoints, pointsOf, scoreText } from '../../../../core/lab/grading/score.ts'
+import { roundedPoints, pointsOf } from '../../../../core/lab/grading/score.ts'
 import type { StepResult } from '../../../../core/lab/grading/step-results.ts'
-import { awaitsPractice, studentRemarks, type GradedStep } from '../../../../core/lab/grading/submission.ts'
+import { awaitsPractice, studentRemarks } from '../../../../core/lab/grading/submission.ts'
 import FormulaText from '../../../kit/prose/FormulaText.vue'
 import { currentLanguage, localize, t } from '../../../kit/text/text.ts'
 import { useNavigation } from '../../../stores/ui/navigation.ts'
 import { useClassResults } from './class-results.ts'
 import { useClassRows, type ClassRow } from './class-rows.ts'
+import ClassGridRow from './ClassGridRow.vue'
 import { stepRoute } from './step-route.ts'
 import { stepKind, stepSummary } from './step-words.ts'
-import StepPoints from './StepPoints.vue'
 import StudentDialog from './StudentDialog.vue'
+import { rowPx, useDrawnRows } from './use-drawn-rows.ts'
 
 /** Students against steps. The arrow keys move between the cells, so the table's body is one stop for Tab. */
 const results = useClassResults()
 const table = useClassRows()
 const navigation = useNavigation()
 const body = useTemplateRef('body')
+const scroller = useTemplateRef('scroller')
 
 const openKey = ref<string | null>(null)
 const openRow = computed(() =>
@@ -33,6 +35,7 @@ const rows = computed(() =>
     remarks: remarksOf(row),
   })),
 )
+
 const mean = computed(() => {
   const totals = table.rows.filter(({ grade }) => grade.pointsPending === 0).map(({ grade }) => grade.points)
   return totals.length === 0
@@ -89,16 +92,19 @@ function share({ step, count, askedCount, passCount, openCount }: StepResult): s
   return `${(100 * passCount) / Math.max(askedCount, 1)}%`
 }
 
-function cellTitle({ step, review, comment, rule }: GradedStep): string {
-  const name = t('lab.step', { number: review?.number ?? step })
-  return [
-    rule ? t(`grades.rule.${rule}`, { name }) : [],
-    ...(review?.misses ?? []).map((miss) => miss[currentLanguage.value]),
-    comment ?? [],
-  ]
-    .flat()
-    .join('\n')
+/** The names are column 0. */
+interface Place {
+  readonly row: number
+  readonly column: number
 }
+
+/** Back from a step, it is the cell that was graded last. */
+const lastPlace = placeOfCell(results.lastCell)
+const visited = shallowRef(lastPlace)
+const tabStop = computed(() =>
+  visited.value && hasButton(visited.value) ? visited.value : { row: 0, column: 0 },
+)
+const drawn = useDrawnRows(scroller, rows, () => tabStop.value.row)
 
 const moves: { readonly [key: string]: readonly [number, number] } = {
   ArrowUp: [-1, 0],
@@ -107,37 +113,53 @@ const moves: { readonly [key: string]: readonly [number, number] } = {
   ArrowRight: [0, 1],
 }
 
+function placeOfCell(cell: string): Place | null {
+  const [stepId, rowKey] = cell.split('/')
+  const row = table.rows.findIndex(({ key }) => key === rowKey)
+  const index = table.steps.findIndex(({ step }) => step.id === stepId)
+  return row === -1 || index === -1 ? null : { row, column: index + 1 }
+}
+
+/** Undefined outside the table. */
+function hasButton({ row, column }: Place): boolean | undefined {
+  if (rows.value[row] === undefined) return undefined
+  const { cells, remarks, others } = rows.value[row]
+  return [true, ...cells.map(Boolean), false, remarks.length + others.length > 0][column]
+}
+
+/** The rows share their handlers, so that a row is rendered again only if it changes. */
+const visit = (row: number, column: number): void => void (visited.value = { row, column })
+const open = (key: string): void => void (openKey.value = key)
+
+async function focusAt(place: Place): Promise<void> {
+  visited.value = place
+  await nextTick()
+  body.value?.querySelector<HTMLElement>('[tabindex="0"]')?.focus()
+}
+
 function onKeydown(event: KeyboardEvent): void {
   const [down, right] = moves[event.key] ?? []
-  const cell = (event.target as HTMLElement).closest<HTMLTableCellElement>('td, th')
-  if (down === undefined || cell === null || event.altKey) return
+  if (down === undefined || event.altKey) return
   event.preventDefault()
-  let [row, column] = [(cell.parentElement as HTMLTableRowElement).sectionRowIndex, cell.cellIndex]
-  for (;;) {
-    const next = body.value!.rows[(row += down)]?.cells[(column += right!)]
-    const button = next?.querySelector('button')
-    if (next === undefined || button) return button?.focus()
-  }
+  let next = tabStop.value
+  do next = { row: next.row + down, column: next.column + right! }
+  while (hasButton(next) === false)
+  if (hasButton(next)) void focusAt(next)
 }
 
-function makeTabStop(button: HTMLElement | null): void {
-  for (const other of body.value!.querySelectorAll<HTMLElement>('[tabindex="0"]')) other.tabIndex = -1
-  if (button !== null) button.tabIndex = 0
-}
-
-// Back from a step, the cell that was graded last is in view.
-onMounted(() => {
-  const last = body.value!.querySelector<HTMLElement>(`[data-cell="${results.lastCell}"]`)
-  makeTabStop(last ?? body.value!.querySelector('button'))
-  last?.focus()
-})
+onMounted(() => lastPlace && hasButton(lastPlace) && focusAt(lastPlace))
 </script>
 
 <template>
-  <div class="scroller">
-    <table :aria-label="t('labs.grade')" :style="{ '--steps': table.steps.length }" data-testid="class-grid">
+  <div ref="scroller" class="scroller">
+    <table
+      :aria-label="t('labs.grade')"
+      :aria-rowcount="rows.length + 1"
+      :style="{ '--steps': table.steps.length, '--row': `${rowPx}px` }"
+      data-testid="class-grid"
+    >
       <thead>
-        <tr>
+        <tr aria-rowindex="1">
           <th class="student" scope="col">{{ t('labs.student') }}</th>
           <th v-for="result in table.steps" :key="result.step.id" scope="col" class="step">
             <button
@@ -175,51 +197,18 @@ onMounted(() => {
           <th class="remarks" scope="col">{{ t('labs.remarks') }}</th>
         </tr>
       </thead>
-      <tbody ref="body" @keydown="onKeydown" @focusin="makeTabStop($event.target as HTMLElement)">
-        <tr v-for="row in rows" :key="row.key" :data-passed="row.grade.passed">
-          <th class="student" scope="row">
-            <button
-              class="truncate list-button"
-              type="button"
-              tabindex="-1"
-              :title="row.label"
-              @click="openKey = row.key"
-            >
-              {{ row.name }} <span class="soft small">{{ row.detail }}</span>
-            </button>
-          </th>
-          <td v-for="(graded, index) in row.cells" :key="index">
-            <button
-              v-if="graded"
-              class="cell"
-              type="button"
-              tabindex="-1"
-              :data-cell="`${graded.step}/${row.key}`"
-              :title="cellTitle(graded)"
-              @click="navigation.go(stepRoute(results.lab, graded.step, row.key))"
-            >
-              <StepPoints :graded="graded" />
-            </button>
-          </td>
-          <td class="total" :title="localize(scoreText(row.grade))" data-testid="total">
-            <b>{{ row.grade.points }}</b>
-            <span v-if="row.grade.pointsPending > 0" class="pending"> + ?</span>
-            <span class="soft"> / {{ row.grade.pointsMax }}</span>
-          </td>
-          <td class="remarks">
-            <button
-              v-if="row.remarks.length + row.others.length > 0"
-              class="truncate list-button small"
-              :class="row.remarks.length > 0 ? 'notable' : 'soft'"
-              type="button"
-              tabindex="-1"
-              :title="row.remarks.join('\n')"
-              @click="openKey = row.key"
-            >
-              {{ row.remarks.join(' ') || t('class.resubmitted', { count: row.others.length + 1 }) }}
-            </button>
-          </td>
-        </tr>
+      <tbody ref="body" @keydown="onKeydown">
+        <template v-for="{ row, index, gapPx } in drawn.list" :key="row.key">
+          <tr v-if="gapPx > 0" aria-hidden="true" :style="{ height: `${gapPx}px` }" />
+          <ClassGridRow
+            :row="row"
+            :index="index"
+            :tab-stop="tabStop.row === index ? tabStop.column : null"
+            @visit="visit"
+            @open="open"
+          />
+        </template>
+        <tr v-if="drawn.endGapPx > 0" aria-hidden="true" :style="{ height: `${drawn.endGapPx}px` }" />
       </tbody>
     </table>
     <StudentDialog v-if="openRow" :row="openRow" @close="openKey = null" />
@@ -229,6 +218,7 @@ onMounted(() => {
 <style scoped>
 .scroller {
   overflow: auto;
+  overflow-anchor: none;
   scroll-padding: 160px 0 4px 200px;
 }
 
@@ -255,16 +245,10 @@ thead .step {
   padding: 0;
 }
 
-.student {
-  position: sticky;
-  left: 0;
-  z-index: 1;
-  width: 184px;
-  background: var(--ground);
-}
-
 thead .student {
+  left: 0;
   z-index: 3;
+  width: 184px;
 }
 
 .total {
@@ -332,40 +316,5 @@ thead .student {
 .mean {
   display: block;
   font-weight: 400;
-}
-
-tbody :is(td, th) {
-  height: 25px;
-  padding-block: 0;
-}
-
-tbody th {
-  color: var(--text);
-  font-size: var(--size-text);
-  font-weight: 400;
-}
-
-tbody tr:is(:hover, :focus-within) > * {
-  background: var(--hover);
-}
-
-tbody button {
-  display: block;
-  width: 100%;
-  height: 24px;
-  padding: 0 5px;
-  outline-offset: -2px;
-}
-
-tbody .cell {
-  padding: 0 1px;
-}
-
-.pending {
-  color: var(--accent);
-}
-
-.notable {
-  color: var(--wait);
 }
 </style>
