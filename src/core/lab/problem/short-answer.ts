@@ -184,11 +184,24 @@ export function isAccepted(
 /** Brackets within an item may stand for a space or for nothing: `vote(yes)` is `vote yes`, and `W(x)1` is `Wx1`. So may the commas of `1,000`. */
 const readings = ['apart', 'joined'] as const
 
+type Reading = (typeof readings)[number]
+
+/** A class has few different answers, and each is compared with the same keys. */
+const knownForms = new Map<string, string>()
+const knownFormsMax = 5_000
+
 function comparedForm(
   text: string,
   { anyOrder }: Pick<ShortAnswerStep, 'anyOrder'>,
-  reading: (typeof readings)[number],
+  reading: Reading,
 ): string {
+  if (knownForms.size >= knownFormsMax) knownForms.clear()
+  return knownForms.getOrInsertComputed(`${reading} ${anyOrder} ${text}`, () =>
+    formOf(text, anyOrder, reading),
+  )
+}
+
+function formOf(text: string, anyOrder: true | undefined, reading: Reading): string {
   const plain = halfWidth(text.replace(/[₀-₉]/g, (digit) => digit.normalize('NFKC')))
     .toLowerCase()
     .replace(/\\\((.*?)\\\)|\$([^$]+)\$/g, '$1$2')

@@ -74,8 +74,11 @@ export class ClassStore {
 
   read(): KeptClass {
     this.#joinCopies()
+    const bases = new Map<string, string>()
     return {
-      submissions: this.records().map(({ id, ...stored }) => this.#kept(id, stored)),
+      submissions: this.records().map(({ id, ...stored }) =>
+        kept(id, stored, bases.getOrInsertComputed(stored.basis.lab, this.#basisOf)),
+      ),
       rejected: this.#rejectedFile().content?.files ?? [],
     }
   }
@@ -95,7 +98,7 @@ export class ClassStore {
     if (!pathExists(path)) throw new UserError(textFor('grades.noLongerInClass'))
     const stored = this.#record(id)
     const content = withDiskErrors(path, () => readText(path), diskReadProblem)
-    return { ...this.#kept(id, stored), choices: stored.choices, text: content }
+    return { ...kept(id, stored, this.#basisOf(stored.basis.lab)), choices: stored.choices, text: content }
   }
 
   /** Without a grade, the submission waits for its lab. */
@@ -117,7 +120,8 @@ export class ClassStore {
   }
 
   setGrade(id: string, grade: SubmissionGrade): void {
-    this.#recordFile(id).write({ ...this.#record(id), ...this.#cached(grade) })
+    const file = this.#recordFile(id)
+    file.write({ ...this.#record(id, file), ...this.#cached(grade) })
   }
 
   remove(id: string): void {
@@ -153,14 +157,10 @@ export class ClassStore {
     return { basis: { lab: grade.lab, hash: this.#basisOf(grade.lab) }, grade }
   }
 
-  #kept(id: string, { origins, basis, grade }: SubmissionRecord): KeptSubmission {
-    return { id, origins, grade: basis.hash === this.#basisOf(basis.lab) ? (grade as SubmissionGrade) : null }
-  }
-
   /** A submission whose record is lost is graded again. */
-  #record(id: string): SubmissionRecord {
+  #record(id: string, file = this.#recordFile(id)): SubmissionRecord {
     return (
-      this.#recordFile(id).content ?? {
+      file.content ?? {
         origins: [{ file: id + submissionExtension }],
         choices: noChoices,
         addedAt: new Date(0).toISOString(),
@@ -181,6 +181,10 @@ export class ClassStore {
   #path(name: string, extension: string): string {
     return joinPath(this.#folder, name + extension)
   }
+}
+
+function kept(id: string, { origins, basis, grade }: SubmissionRecord, currentBasis: string): KeptSubmission {
+  return { id, origins, grade: basis.hash === currentBasis ? (grade as SubmissionGrade) : null }
 }
 
 /** A sync tool's copy of a submission has a longer name, and the same content. */

@@ -7,7 +7,7 @@ import { storedFormats } from '../../stored-formats.ts'
 import { UserError } from '../../../contract/user-error.ts'
 import { submissionId, submissionKind } from '../../../contract/submission-file.ts'
 import { driverCapabilities, type Experiment } from '../../../core/experiment/experiment.ts'
-import { selectedIn, type QuestionStep } from '../../../core/lab/grading/answers.ts'
+import { selectedIn, takesAnswer, type QuestionStep } from '../../../core/lab/grading/answers.ts'
 import { markAnswer, type KeyEvidence } from '../../../core/lab/grading/mark-answer.ts'
 import { evaluateStep } from '../../../core/lab/checks/evaluate.ts'
 import { factsOf, measuredFor, parseFactReference } from '../../../core/lab/run/facts.ts'
@@ -256,7 +256,8 @@ async function gradeForms(steps: EditedWork['steps'], work: StudentWork): Promis
       const formLab = withStep(lab, form)
       const known = work.known?.find(({ step }) => step === id)
       const graded = known ?? (await gradeStep(form, { ...work, lab: formLab, isEdited, onProgress }))
-      onProgress(1)
+      // An answer takes less time than its report would, which passes through three threads to the window.
+      if (known === undefined && !takesAnswer(form)) onProgress(1)
       done += effortOf(form, work)
       const isBest = known ? index === (known.form ?? 0) : isBetter(graded, results.get(id))
       if (!isBest) continue
