@@ -26,7 +26,15 @@ export interface Section {
   readonly role?: 'appendix'
 }
 
-export type Block =
+/** A block that holds the source of a user's protocol, or that introduces or points to one which does. */
+export interface SourceRole {
+  /** The paragraph that takes its place if the author leaves the source out; empty for none. */
+  readonly withoutCode?: string
+}
+
+export type Block = PlainBlock & SourceRole
+
+type PlainBlock =
   | { readonly kind: 'heading'; readonly text: string }
   | { readonly kind: 'paragraph'; readonly text: string }
   /** Without it, the result would be misread. */

@@ -26,7 +26,7 @@ import { injectedBugOf } from '../../core/model/intervention.ts'
 import { findProtocolInfo } from '../../core/protocol/protocol-info-of.ts'
 import { comparisonBlocks, sampleAnswers } from '../../core/report/comparison/comparison-results.ts'
 import type { OwnLoss } from '../../core/report/comparison/dot-plot.ts'
-import { headed, jsonBlock, linkBlock, wording } from '../../core/report/outline/outline.ts'
+import { headed, jsonBlock, linkBlock, repeating, wording } from '../../core/report/outline/outline.ts'
 import { experimentFacts, factRows, factsText, type Fact } from '../../core/report/outline/setup-facts.ts'
 import { emptyRunAbout, type AuthorText } from '../../core/report/run-about.ts'
 import { newPart, type Extra, type WordedReport } from '../../core/report/saved-report.ts'
@@ -147,9 +147,9 @@ export function comparisonReport(
     {
       ...content,
       checks: [...content.checks, ...paragraphs(omitsCode ? say('outline.repeat.noCode') : '')],
-      links: omitsCode ? [] : repetition,
+      links: omitsCode ? [] : repeating(experiment, repetition),
       metrics: headed(say('comparison.metrics'), metricBlocks(result, headings, language)),
-      appendix: link === null ? [] : source,
+      appendix: link === null ? [] : repeating(experiment, source),
     },
     [[plan, result.cells, comparison]],
   )

@@ -200,7 +200,7 @@ const layout = record({
   boldColumns: many(v.nullable(wholeNumber(0, 100))),
 })
 const block = <const K extends Block['kind'], const E extends v.ObjectEntries>(kind: K, entries: E) =>
-  record({ kind: v.literal(kind), ...entries })
+  record({ kind: v.literal(kind), ...entries, withoutCode: maybe })
 
 const blocks: v.GenericSchema<unknown, Block[]> = many(
   v.pipe(

@@ -1,4 +1,5 @@
 /** The pieces that all parts of a report are written with. */
+import type { Experiment } from '../../experiment/experiment.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { formatKey, formatText } from '../../text/format.ts'
 import type { Language } from '../../text/language.ts'
@@ -31,6 +32,11 @@ export function headed(text: string, blocks: readonly Block[]): Block[] {
 /** No line ends in a hyphen, which PDF viewers drop from copied text. */
 export function linkBlock(name: string, link: string): Block {
   return { kind: 'link', name, lines: link.match(/.{1,124}(?<!-)|.{1,124}/g) ?? [] }
+}
+
+/** Gives their role to the blocks that tell how to repeat an experiment, if that has a user's source. */
+export function repeating({ code }: Pick<Experiment, 'code'>, blocks: readonly Block[]): Block[] {
+  return blocks.map((block) => (code === undefined ? block : { ...block, withoutCode: '' }))
 }
 
 /** An experiment as JSON, with one top-level field per line. */

@@ -13,7 +13,7 @@ import { metricsBlocks } from '../metrics-section.ts'
 import type { ReportOverview } from '../report-overview.ts'
 import { paragraphs, table, type Block } from '../sections.ts'
 import { label, setupTable } from '../table.ts'
-import { headed, jsonBlock, wording } from './outline.ts'
+import { headed, jsonBlock, repeating, wording } from './outline.ts'
 import { ofRun, type RunColumn } from './run-column.ts'
 import { experimentFacts } from './setup-facts.ts'
 
@@ -28,21 +28,17 @@ export function appendixBlocks(run: RunColumn, checks: readonly Block[], languag
     ...part('events', paragraphs(run.findings)),
     ...part('checks', checks),
     ...part('setup', table(null, setupTable(document, stated, language))),
-    ...part(
-      'reproduce',
-      document.omitsCode
-        ? []
-        : [
-            ...paragraphs(
-              label(
-                document.situation?.isUnchanged === true ? 'reproduceSituation' : 'reproduceText',
-                language,
-              ),
-            ),
-            { kind: 'code', text: reproduceCommand(document) },
-            jsonBlock(withoutEmptyFields(repeatableExperiment(document))),
-          ],
-    ),
+    ...repeating(document.experiment, part('reproduce', reproductionBlocks(document, language))),
+  ]
+}
+
+function reproductionBlocks(document: ReportDocument, language: Language): Block[] {
+  if (document.omitsCode) return []
+  const lead = document.situation?.isUnchanged === true ? 'reproduceSituation' : 'reproduceText'
+  return [
+    ...paragraphs(label(lead, language)),
+    { kind: 'code', text: reproduceCommand(document) },
+    jsonBlock(withoutEmptyFields(repeatableExperiment(document))),
   ]
 }
 

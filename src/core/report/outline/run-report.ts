@@ -12,12 +12,12 @@ import { documentLabels, isWhole, type ReportDocument } from '../document.ts'
 import { evidenceBlocks } from '../evidence-section.ts'
 import { joinSentences } from '../report-overview.ts'
 import { showsSequence } from '../result/result-page.ts'
-import { paragraphs, type Block } from '../sections.ts'
+import type { Block } from '../sections.ts'
 import { slideWidth } from '../style.ts'
 import { periodTable } from '../periods/period-table.ts'
 import { listedVerdicts } from '../verdict-summary.ts'
 import { momentPart, pictureFigures } from './moment-figures.ts'
-import { caption, linkBlock, wording } from './outline.ts'
+import { caption, linkBlock, repeating, wording } from './outline.ts'
 import { appendixBlocks, differenceBlocks } from './run-appendix.ts'
 import { ofRun, runColumns, runTables, type RunColumn } from './run-column.ts'
 import { clockLabels, figureTable, ownCurveBlocks, resultBlocks } from './run-results.ts'
@@ -228,23 +228,28 @@ function checkTables(runs: readonly RunColumn[], language: Language): Block[] {
 /** The links stand one below the other, because a PDF viewer may mix two columns when text is copied. */
 function repetitionBlocks(runs: readonly RunColumn[], language: Language): Block[] {
   const say = wording(language)
-  const sentences = runs.flatMap(({ document }) => [
-    document.omitsCode
-      ? say('outline.repeat.noCode')
-      : say(document.link === undefined ? 'outline.repeat.file' : 'outline.repeat.link'),
-    say(`outline.limit.${limitOf(document)}`),
-  ])
-  return [
-    ...runs.flatMap(({ name, document: { link } }) =>
-      link === undefined
-        ? []
-        : linkBlock(
-            name === null ? say('outline.row.link') : say('outline.row.linkOf', { letter: name.charAt(0) }),
-            link,
-          ),
-    ),
-    ...paragraphs(joinSentences([...new Set(sentences)], language)),
-  ]
+  const links = runs.flatMap(({ name, document: { link, experiment } }) => {
+    const title =
+      name === null ? say('outline.row.link') : say('outline.row.linkOf', { letter: name.charAt(0) })
+    return link === undefined ? [] : repeating(experiment, [linkBlock(title, link)])
+  })
+  const textWith = (wayOf: (document: ReportDocument) => string[]): string => {
+    const keys = runs.flatMap(({ document }) => [...wayOf(document), `outline.limit.${limitOf(document)}`])
+    return joinSentences([...new Set(keys.map((key) => say(key)))], language)
+  }
+  const text = textWith((document) => [wayToRepeat(document)])
+  if (!runs.some(({ document }) => holdsCode(document))) return [...links, { kind: 'paragraph', text }]
+  const withoutCode = textWith((document) => (holdsCode(document) ? [] : [wayToRepeat(document)]))
+  return [...links, { kind: 'paragraph', text, withoutCode }]
+}
+
+function holdsCode({ experiment, omitsCode }: ReportDocument): boolean {
+  return experiment.code !== undefined && !omitsCode
+}
+
+function wayToRepeat({ omitsCode, link }: ReportDocument): string {
+  if (omitsCode) return 'outline.repeat.noCode'
+  return link === undefined ? 'outline.repeat.file' : 'outline.repeat.link'
 }
 
 /** How far a repetition agrees with the run. */
