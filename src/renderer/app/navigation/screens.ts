@@ -1,5 +1,6 @@
 import type { Component } from 'vue'
 import { lazyComponent } from '../../kit/lazy-component.ts'
+import { loadCluster } from '../../panels/stage/tab-table.ts'
 import HomeView from '../../screens/home/HomeView.vue'
 import type { ScreenRoute } from '../../stores/ui/place.ts'
 import { tools } from '../../stores/tools.ts'
@@ -30,6 +31,12 @@ export interface Screen {
 }
 
 export const loadWorkbench = (): Promise<Component> => import('../../screens/workbench/WorkbenchView.vue')
+
+/** Most labs show a cluster, which is so loaded beside the screen and not after it. */
+export function loadLab(): Promise<Component> {
+  loadCluster().catch(() => undefined)
+  return import('../../screens/course/LabView.vue')
+}
 
 /** All screens, in the order of the title bar and the palette. Only the first is loaded for the first paint. */
 export const screens: Readonly<Record<ScreenId, Screen>> = {
@@ -87,7 +94,7 @@ export const screens: Readonly<Record<ScreenId, Screen>> = {
     help: 'teaching',
   },
   lab: {
-    component: lazyComponent(() => import('../../screens/course/LabView.vue')),
+    component: lazyComponent(loadLab),
     parent: 'labs',
     hasProps: true,
     hasLink: true,

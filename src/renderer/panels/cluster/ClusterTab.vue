@@ -3,7 +3,6 @@
 import { computed, shallowRef, useTemplateRef } from 'vue'
 import type { Point } from '../../../core/diagram/geometry.ts'
 import { useElementSize } from '../../kit/element-size.ts'
-import { lazyComponent } from '../../kit/lazy-component.ts'
 import { useSideScale, useStageScale } from '../../kit/drawing/stage-scale.ts'
 import { t } from '../../kit/text/text.ts'
 import { useDemonstration } from '../../stores/run/cluster/demonstration.ts'
@@ -15,6 +14,7 @@ import { useSideContent } from '../../stores/run/cluster/use-side-panel.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import { momentName } from '../experiment/explanations.ts'
+import OnDisk from '../on-disk/OnDisk.vue'
 import ClusterView from '../topology/ClusterView.vue'
 import TextbookMove from '../topology/TextbookMove.vue'
 import TranscriptList from '../transcript/TranscriptList.vue'
@@ -26,7 +26,6 @@ import RuleList from './RuleList.vue'
 import RunDetails from './RunDetails.vue'
 import StageHeading from './StageHeading.vue'
 
-const OnDisk = lazyComponent(() => import('../on-disk/OnDisk.vue'))
 const demonstration = useDemonstration()
 const workbench = useWorkbench()
 const navigation = useNavigation()

@@ -9,10 +9,12 @@ interface Tab {
   readonly exportItems?: Component
 }
 
+export const loadCluster = (): Promise<Component> => import('../cluster/ClusterTab.vue')
+
 /** The title bar reads this table too, so the components are loaded on demand. */
 export const tabs: Readonly<Record<StageView, Tab>> = {
   board: { component: lazyComponent(() => import('../code-board/BoardTab.vue')) },
-  cluster: { component: lazyComponent(() => import('../cluster/ClusterTab.vue')) },
+  cluster: { component: lazyComponent(loadCluster) },
   summary: { component: lazyComponent(() => import('../summary/SummaryView.vue')) },
   timeline: { component: lazyComponent(() => import('../timeline/TimelineTab.vue')) },
   experiment: {

@@ -14,6 +14,7 @@ import { stepFocus } from '../../../core/lab/display/step-focus.ts'
 import { isHandsOn } from '../../../core/lab/advice/student-task.ts'
 import { stepView } from '../../../core/report/lab/step-view.ts'
 import { apiClient as host } from '../../api/api-client.ts'
+import { lazyComponent } from '../../kit/lazy-component.ts'
 import { proseImages } from '../../kit/prose/prose-images.ts'
 import { stepViewKey } from '../../panels/chart/use-workbench-chart.ts'
 import { useStoredForm } from '../../kit/use-stored-form.ts'
@@ -45,15 +46,9 @@ import ReadFailure from '../../kit/ReadFailure.vue'
 import HappenedPanel from './on-call/HappenedPanel.vue'
 import HappenedStage from './on-call/HappenedStage.vue'
 import { useWhatHappened } from './on-call/use-what-happened.ts'
-import LabAskedBoard from './stages/LabAskedBoard.vue'
 import LabBench from './stages/LabBench.vue'
-import LabHistoryStage from './stages/LabHistoryStage.vue'
 import StudentNameForm from './StudentNameForm.vue'
 import LabPicture from './stages/LabPicture.vue'
-import LabPlay from './stages/LabPlay.vue'
-import LabPosition from './stages/LabPosition.vue'
-import LabPuzzle from './stages/LabPuzzle.vue'
-import LabProgramStage from './stages/LabProgramStage.vue'
 import LabSideBySide from './stages/LabSideBySide.vue'
 import LabStepBar from './LabStepBar.vue'
 import LabStepBody from './steps/LabStepBody.vue'
@@ -70,6 +65,14 @@ import LabCase from './stages/LabCase.vue'
 import LabParts from './steps/LabParts.vue'
 import { isBriefCase } from './problem/brief-case.ts'
 import { stepNumberAt, stepNumberOf } from '../../../core/lab/problem/step-number.ts'
+
+// The boards and the editor are half of this screen's code, and most steps show neither.
+const LabAskedBoard = lazyComponent(() => import('./stages/LabAskedBoard.vue'))
+const LabHistoryStage = lazyComponent(() => import('./stages/LabHistoryStage.vue'))
+const LabPlay = lazyComponent(() => import('./stages/LabPlay.vue'))
+const LabPosition = lazyComponent(() => import('./stages/LabPosition.vue'))
+const LabProgramStage = lazyComponent(() => import('./stages/LabProgramStage.vue'))
+const LabPuzzle = lazyComponent(() => import('./stages/LabPuzzle.vue'))
 
 /** A lab: the bar of its steps, the stage, and beside it the panel of the open step. */
 const { id } = defineProps<{ id: string }>()

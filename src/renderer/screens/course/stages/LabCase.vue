@@ -3,9 +3,11 @@
 import { computed } from 'vue'
 import { illustrationOf } from '../../../../core/lab/display/illustration.ts'
 import type { LabStep } from '../../../../core/lab/lab.ts'
+import { lazyComponent } from '../../../kit/lazy-component.ts'
 import { currentLanguage, t } from '../../../kit/text/text.ts'
-import LabPosition from './LabPosition.vue'
 import CaseView from '../problem/CaseView.vue'
+
+const LabPosition = lazyComponent(() => import('./LabPosition.vue'))
 
 const { lab, step } = defineProps<{ lab: string; step: LabStep }>()
 const illustration = computed(() => illustrationOf(step))
