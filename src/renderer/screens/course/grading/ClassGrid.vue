@@ -13,7 +13,7 @@ import ClassGridRow from './ClassGridRow.vue'
 import { stepRoute } from './step-route.ts'
 import { stepKind, stepSummary } from './step-words.ts'
 import StudentDialog from './StudentDialog.vue'
-import { rowPx, useDrawnRows } from './use-drawn-rows.ts'
+import { useDrawnRows } from './use-drawn-rows.ts'
 
 /** Students against steps. The arrow keys move between the cells, so the table's body is one stop for Tab. */
 const results = useClassResults()
@@ -104,7 +104,8 @@ const visited = shallowRef(lastPlace)
 const tabStop = computed(() =>
   visited.value && hasButton(visited.value) ? visited.value : { row: 0, column: 0 },
 )
-const drawn = useDrawnRows(scroller, rows, () => tabStop.value.row)
+const rowPx = 25
+const drawn = useDrawnRows(scroller, rows, rowPx, () => tabStop.value.row)
 
 const moves: { readonly [key: string]: readonly [number, number] } = {
   ArrowUp: [-1, 0],

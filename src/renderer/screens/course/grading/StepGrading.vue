@@ -17,6 +17,7 @@ import { stepKind, stepSummary } from './step-words.ts'
 import StepAnswer from './StepAnswer.vue'
 import StepPoints from './StepPoints.vue'
 import StepWork from './StepWork.vue'
+import { useDrawnRows } from './use-drawn-rows.ts'
 import { proseImages } from '../../../kit/prose/prose-images.ts'
 
 /** One step across the class: the students, one student's answer with its mark, and the work that it is about. */
@@ -48,6 +49,8 @@ const index = computed(() => {
       )
 })
 const student = computed(() => students.value[index.value]!)
+const rowPx = 26
+const drawn = useDrawnRows(list, students, rowPx, () => index.value)
 /** The revision that the student saw, unless the teacher has corrected the lab since. */
 const lab = computed(() => {
   const seen = findRevision(table.revisions, results.lab, student.value.grade.revision)
@@ -112,9 +115,13 @@ watch(
   ([key, count]) => results.seenUnmatched.set(key, count),
   { immediate: true },
 )
-watch([index, list], () => list.value?.children[index.value]?.scrollIntoView({ block: 'nearest' }), {
-  flush: 'post',
-})
+watch(
+  [index, list],
+  () => list.value?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' }),
+  {
+    flush: 'post',
+  },
+)
 onBeforeUnmount(() => void marks.save())
 </script>
 
@@ -154,9 +161,15 @@ onBeforeUnmount(() => void marks.save())
         }}</label
       >
     </header>
-    <nav class="students" :aria-label="t('class.studentList')">
-      <ul ref="list" v-memo="[students, student.key]">
-        <li v-for="{ key, name, label, graded } in students" :key="key">
+    <nav ref="list" class="students" :aria-label="t('class.studentList')">
+      <ul v-memo="[drawn, student.key]" :style="{ paddingBottom: `${drawn.endGapPx}px` }">
+        <li
+          v-for="{ row: { key, name, label, graded }, index: at, gapPx } in drawn.list"
+          :key="key"
+          :style="{ height: `${rowPx}px`, marginTop: `${gapPx}px` }"
+          :aria-posinset="at + 1"
+          :aria-setsize="students.length"
+        >
           <button
             class="list-button inline-row"
             type="button"
@@ -264,12 +277,13 @@ h1 {
   contain: strict;
   padding: 4px;
   overflow: auto;
+  overflow-anchor: none;
   background: var(--panel);
 }
 
 .students button {
   width: 100%;
-  height: 26px;
+  height: 100%;
   padding: 0 4px 0 8px;
   border-radius: 4px;
   outline-offset: -2px;

@@ -1,4 +1,4 @@
-/** The rows of a long table that the page needs: those in or near the view, and all of them on paper. */
+/** The rows of a long table or list that the page needs: those in or near the view, and all of them on paper. */
 import { useVirtualizer } from '@tanstack/vue-virtual'
 import { useEventListener } from '@vueuse/core'
 import { computed, ref, type ComputedRef, type Ref } from 'vue'
@@ -9,15 +9,14 @@ export interface DrawnRows<Row> {
   readonly endGapPx: number
 }
 
-/** The height that each row must have. */
-export const rowPx = 25
 /** Up to this many rows are all drawn, so that the browser's search and a screen reader find each. */
 const wholeCountMax = 60
 
-/** The row at `keptIndex` is drawn wherever it is, so that scrolling does not take its focus. */
+/** Each row must be `rowPx` high. The one at `keptIndex` is drawn wherever it is, so that scrolling does not take its focus. */
 export function useDrawnRows<Row>(
   scroller: Readonly<Ref<HTMLElement | null>>,
   rows: Readonly<Ref<readonly Row[]>>,
+  rowPx: number,
   keptIndex: () => number,
 ): ComputedRef<DrawnRows<Row>> {
   const isPrinting = ref(false)
