@@ -31,15 +31,28 @@ const pattern: v.GenericSchema<unknown, EventPattern> = v.variant(
       kind: v.literal('sent'),
       type: name,
       fields: v.exactOptional(mapOf(json)),
+      rule: optionalName,
       from: optionalName,
       to: optionalName,
     }),
     record({ kind: v.literal('overwrite'), node: optionalName }),
+    record({ kind: v.literal('split') }),
     record({ kind: v.literal('lost'), type: name, from: optionalName, to: optionalName }),
     record({ kind: v.literal('fault'), fault: choice(faultKinds), node: optionalName, after: optionalName }),
     record({ kind: v.literal('heal'), fault: choice(faultKinds), node: optionalName }),
   ],
-  unknownChoice(['request', 'moment', 'role', 'decision', 'overwrite', 'sent', 'lost', 'fault', 'heal']),
+  unknownChoice([
+    'request',
+    'moment',
+    'role',
+    'decision',
+    'overwrite',
+    'split',
+    'sent',
+    'lost',
+    'fault',
+    'heal',
+  ]),
 )
 
 export const eventGoalFields = {
@@ -48,5 +61,7 @@ export const eventGoalFields = {
   letters: v.exactOptional(nodeWords),
   nodes: v.exactOptional(nodeWords),
   anyOrder: v.exactOptional(flag()),
+  lastsFor: v.exactOptional(wholeNumber(0, 100)),
+  countMax: v.exactOptional(wholeNumber(1, 1_000)),
   occurrence: v.exactOptional(wholeNumber(2, 1_000)),
 }

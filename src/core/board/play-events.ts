@@ -1,8 +1,8 @@
 /** The events of a play that a goal can ask for. Those of its opening do not count. */
 import { isEventGoal, type EventGoal } from '../lab/events/event-goal.ts'
-import { matchedEvents } from '../lab/events/event-match.ts'
+import { matchedEvents, missOf, type Miss } from '../lab/events/event-match.ts'
 import { endSeqOf, HappeningFold, type Happening } from '../lab/events/happenings.ts'
-import type { PuzzleRules } from '../lab/board/puzzle.ts'
+import type { GoalCondition, PuzzleRules } from '../lab/board/puzzle.ts'
 import type { Play } from './play.ts'
 
 const folds = new WeakMap<Play, { readonly fold: HappeningFold; length: number }>()
@@ -15,20 +15,49 @@ export function happeningsInPlay(play: Play, countsUndelivered = false): Happeni
   }))
   while (read.length < play.trace.length) read.fold.observe(play.trace[read.length++]!)
   const all = [...read.fold.happenings, ...(countsUndelivered ? read.fold.undelivered : [])]
-  return all.filter((one) => endSeqOf(one) > play.openingSeq).sort((a, b) => a.seq - b.seq)
+  return all
+    .filter((one) => endSeqOf(one) > play.openingSeq)
+    .map((one) => withRule(one, play))
+    .sort((a, b) => a.seq - b.seq)
+}
+
+export function hasHappened(goal: EventGoal, play: Play<PuzzleRules>): boolean {
+  const { goals, happenings } = askedOf(play)
+  return Boolean(matchedEvents(goals, happenings, isAccepted)[goals.findIndex((one) => one === goal)])
+}
+
+/** For a goal that has not happened. */
+export function missInPlay(goal: EventGoal, play: Play<PuzzleRules>): Miss {
+  const { goals, happenings } = askedOf(play)
+  return missOf(
+    goals,
+    goals.findIndex((one) => one === goal),
+    happenings,
+    isAccepted,
+  )
+}
+
+function askedOf(play: Play<PuzzleRules>): { goals: (GoalCondition & EventGoal)[]; happenings: Happening[] } {
+  const goals = play.rules.goal.filter(isEventGoal)
+  return {
+    goals,
+    happenings: happeningsInPlay(
+      play,
+      goals.some(({ hidden }) => hidden),
+    ),
+  }
 }
 
 /** A student cannot know that a hidden goal wants a message dropped, so for such a goal it is enough that it has not arrived. */
-export function hasHappened(goal: EventGoal, play: Play<PuzzleRules>): boolean {
-  const goals = play.rules.goal.filter(isEventGoal)
-  const happenings = happeningsInPlay(
-    play,
-    goals.some(({ hidden }) => hidden),
-  )
-  const found = matchedEvents(
-    goals,
-    happenings,
-    ({ hidden }, { otherSeq }) => hidden === true || otherSeq !== Infinity,
-  )
-  return Boolean(found[goals.findIndex((one) => one === goal)])
+function isAccepted({ hidden }: GoalCondition, { otherSeq }: Happening): boolean {
+  return hidden === true || otherSeq !== Infinity
+}
+
+/** A refusal is the last decision of its sender in that move. */
+function withRule(happening: Happening, play: Play): Happening {
+  const { event, isRefusal, seq, at } = happening
+  if (event.kind !== 'sent' || isRefusal !== true) return happening
+  const move = play.moves.find(({ events }) => events.some((one) => one.seq === seq))
+  const rule = move?.reasons.findLast(({ node }) => node === at)?.rules.at(-1)
+  return rule === undefined ? happening : { ...happening, event: { ...event, rule } }
 }

@@ -1,4 +1,5 @@
 /** Verifies a teacher's puzzle by playing it. */
+import { shownGoals } from '../lab/events/goal-terms.ts'
 import { studentSeed } from '../lab/for-student.ts'
 import type { Lab } from '../lab/lab.ts'
 import { differsByStudent, type PuzzleStep } from '../lab/board/puzzle.ts'
@@ -45,7 +46,7 @@ export function solutionProblem(puzzle: PuzzleStep): CatalogueText | null {
   if (unmet !== -1) return problemAt('solution', goalNotMet(unmet, play))
   const count = winAmong(puzzle, solution)!.length
   if (count < length) return problemAt(`solution[${count}]`, textFor('puzzle.alreadyWon'))
-  const shown = puzzle.goal.filter(({ hidden }) => hidden !== true)
+  const shown = shownGoals(puzzle.goal)
   if (
     shown.length < puzzle.goal.length &&
     (winAmong({ ...puzzle, goal: shown }, solution)?.length ?? 0) < length

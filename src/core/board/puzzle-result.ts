@@ -1,4 +1,5 @@
 /** Grades a student's stored play by replaying it, for the board and for the teacher alike. */
+import { missInPlay } from './play-events.ts'
 import { deliverAll, type MadeMove, type Move } from '../lab/board/board.ts'
 import {
   countedMoves,
@@ -85,6 +86,9 @@ export function puzzleView(
     legalMoves: won || moves.length >= movesMax ? [] : [...play.legalMoves(), ...deliveryOfAll(play)],
     budgetLeft,
     goal,
+    misses: puzzle.goal.map((one, index) =>
+      goal[index] || one.kind !== 'event' ? 'no' : missInPlay(one, play),
+    ),
     isWon: won,
     isLost: !won && isLost(play),
     idleNodes: idleNodes(puzzle, [

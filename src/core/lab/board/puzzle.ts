@@ -1,4 +1,5 @@
 /** A puzzle: time is paused, and the student decides what the network, the timers and the machines do next. */
+import type { Miss } from '../events/event-match.ts'
 import type { Json } from '../../base/json.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { Outcome } from '../../model/operation.ts'
@@ -125,6 +126,8 @@ export interface PuzzleView {
   readonly budgetLeft: Budget
   /** Whether each condition of `step.goal` holds. */
   readonly goal: readonly boolean[]
+  /** For each, why it does not. Only an event can have another answer than `no`. */
+  readonly misses: readonly Miss[]
   readonly isWon: boolean
   /** No sequence of the remaining moves wins. False also if there are too many sequences to try. */
   readonly isLost: boolean

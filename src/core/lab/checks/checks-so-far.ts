@@ -114,5 +114,6 @@ function earlyOutcome(check: LabCheck, { verdicts }: Pick<LabRun, 'verdicts'>): 
     (check.kind === 'measure' && ['staleReads', 'operations'].includes(check.measure))
   )
     return check.max === undefined ? true : check.min === undefined ? false : null
+  if (check.kind === 'event' && check.countMax !== undefined) return null
   return eventChecks.includes(check.kind) ? true : null
 }

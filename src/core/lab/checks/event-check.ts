@@ -3,10 +3,10 @@ import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import { secondsText } from '../../text/seconds.ts'
 import { isEventGoal, type EventGoal } from '../events/event-goal.ts'
-import { matchedEvents, matches } from '../events/event-match.ts'
+import { matchedEvents, missOf } from '../events/event-match.ts'
 import { eventText } from '../events/event-text.ts'
 import { happeningsOf, type Happening } from '../events/happenings.ts'
-import { nodesOfGoal } from '../events/node-letters.ts'
+import { termsOfGoal } from '../events/goal-terms.ts'
 import type { LabCheck, LabCheckItem } from '../lab.ts'
 import type { LabRunData } from '../run/run-data.ts'
 import { healedByHand } from './heal-check.ts'
@@ -20,18 +20,16 @@ export function checkEvent(check: EventGoal, checks: readonly LabCheck[], runDat
   const index = goals.indexOf(check)
   const found = matchedEvents(goals, happenings)[index]
   const plain = eventText(check.event, protocolInfoOf(runData.run.experiment))
-  const letters = nodesOfGoal(check, goals)
-  const event = letters === null ? plain : textFor('eventGoal.lettered', { event: plain, letters })
+  const terms = termsOfGoal(check, goals)
+  const event = terms === null ? plain : textFor('eventGoal.withTerms', { event: plain, terms })
   if (found) {
     const sentence = textFor('lab.check.event.yes', { event, at: secondsText(found.timeUs) })
     return { passed: true, sentence, evidence: { kind: 'moment', atUs: found.timeUs } }
   }
-  const failed = (key: string): LabCheckItem => ({ passed: false, sentence: textFor(key, { event }) })
-  if (!happenings.some((one) => matches(check.event, one))) return failed('lab.check.event.no')
-  const isOnOtherNode =
-    letters !== null &&
-    matchedEvents(goals.with(index, { ...check, letters: {}, nodes: {} }), happenings)[index]
-  return failed(isOnOtherNode ? 'lab.check.event.otherNode' : 'lab.check.event.early')
+  return {
+    passed: false,
+    sentence: textFor(`lab.check.event.${missOf(goals, index, happenings)}`, { event }),
+  }
 }
 
 /** The end of a run heals every fault and reads every key. That is not the student's doing, so it is left out. */

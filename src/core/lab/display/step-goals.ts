@@ -13,7 +13,8 @@ import { restartTargetText } from '../checks/restart-check.ts'
 import { faultKindOf, needsLastingFault } from '../advice/student-task.ts'
 import { followsAnother } from '../events/event-goal.ts'
 import { eventText } from '../events/event-text.ts'
-import { hasLetters, nodesOfGoal } from '../events/node-letters.ts'
+import { termsOfGoal } from '../events/goal-terms.ts'
+import { hasLetters } from '../events/node-letters.ts'
 
 export interface StepGoal {
   /** `experiment` stands for the requirement that the run is of the step's experiment. */
@@ -158,12 +159,7 @@ function wordingOf(check: LabCheck, item: LabCheckItem | null, step: ExperimentS
       return { title: textFor('goals.moved'), detail: null }
     case 'event': {
       const title = textFor('goals.event', { event: eventText(check.event, protocolInfoOf(step.experiment)) })
-      if (item?.passed === false) return titled(title)
-      const nodes = nodesOfGoal(check, step.checks)
-      const choice = hasLetters(check, step.checks) ? 'own' : 'none'
-      const order = followsAnother(check, step.checks) ? 'after' : 'any'
-      if (nodes !== null) return { title, detail: textFor('goals.nodesOfEvent', { nodes, order, choice }) }
-      return { title, detail: order === 'after' ? textFor('goals.afterPrevious') : null }
+      return item?.passed === false ? titled(title) : { title, detail: eventDetail(check, step.checks) }
     }
     case 'verdict': {
       const isOk = check.answer === 'ok'
@@ -184,6 +180,12 @@ function wordingOf(check: LabCheck, item: LabCheckItem | null, step: ExperimentS
     default:
       return unreachable(check)
   }
+}
+
+function eventDetail(check: LabCheck, checks: readonly LabCheck[]): CatalogueText | null {
+  const [terms, order] = [termsOfGoal(check, checks), followsAnother(check, checks) ? 'after' : 'any']
+  if (terms === null) return order === 'after' ? textFor('goals.afterPrevious') : null
+  return textFor('goals.termsOfEvent', { terms, order, choice: hasLetters(check, checks) ? 'own' : 'none' })
 }
 
 function numberWording(check: NumberCheck, item: LabCheckItem | null): Wording {

@@ -28,6 +28,8 @@ export interface BoardStep extends EditedStep {
 /** A condition that the author's moves make true. */
 export interface ReachedGoal {
   readonly condition: GoalCondition
+  /** It is an event in which a node becomes the leader. */
+  readonly isTakeover: boolean
   /** The numbers of her moves after which it holds. */
   readonly counts: readonly number[]
 }

@@ -1,5 +1,6 @@
 /** The list of what happened in an author's solution, from which she ticks events as goals. */
 import { canonicalJson } from '../../base/canonical-json.ts'
+import { isInstant } from '../../fault/kinds/index.ts'
 import type { Address, NodeId } from '../../model/identity.ts'
 import { isReadOnly, type Operation } from '../../model/operation.ts'
 import { keyMomentsOf } from '../../protocol/_parts/key-moment.ts'
@@ -8,16 +9,20 @@ import { formatText } from '../../text/format.ts'
 import { inAllLanguages } from '../../text/language.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { nodeMembers, type EventPattern, type NodeWords } from '../events/event-goal.ts'
+import { matches } from '../events/event-match.ts'
 import { eventText } from '../events/event-text.ts'
 import { endSeqOf, type Happening } from '../events/happenings.ts'
+import { letterAt } from '../events/node-letters.ts'
 import type { LocalizedText } from '../lab.ts'
-import type { OfferedEvent } from './event-choice.ts'
+import { offeredCountMax, type OfferedEvent } from './event-choice.ts'
 import { hasLastingLeader } from '../../protocol/_parts/move-roles.ts'
 
 export interface Solution {
   readonly info: ProtocolInfo
   /** From the author's first move on. */
   readonly happenings: readonly Happening[]
+  /** Those before, if a goal would count them too. */
+  readonly earlier?: readonly Happening[]
   readonly trace: readonly TraceEvent[]
   /** Whether the author has chosen this client's requests. Those of the workload differ from run to run. */
   readonly isOwnClient: (client: Address) => boolean
@@ -27,8 +32,8 @@ export interface Solution {
   readonly repeatsMax: number
 }
 
-const [listedMax, mainMax] = [120, 10]
-const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ'
+/** The second way to ask for an event does not count as a main one. */
+const [listedMax, mainMax] = [120, 9]
 /** The kinds of event, the most telling first. */
 const ranks: readonly EventPattern['kind'][] = [
   'fault',
@@ -36,15 +41,16 @@ const ranks: readonly EventPattern['kind'][] = [
   'request',
   'decision',
   'overwrite',
+  'split',
   'role',
+  'sent',
   'lost',
   'moment',
-  'sent',
 ]
 /** A loss is less telling after so many others, and so is any event after one that differs only in its nodes. */
 const [lossesMax, likeRank] = [3, 10]
 
-/** Never listed at first: a repeated event, a sending, and a loss that only follows from a fault. */
+/** Never listed at first: a repeated event, a sending that is no refusal, and a loss that only follows from a fault. */
 const repeatRank = 100
 
 interface Listed {
@@ -61,6 +67,7 @@ export function offeredEvents(solution: Solution): OfferedEvent[] {
     .sort((a, b) => a.rank - b.rank)
     .slice(0, listedMax)
   const listed = ranked.toSorted((a, b) => a.place - b.place)
+  const main = [...new Set(ranked.map(({ place }) => place))].slice(0, mainMax)
   const occurrences = new Map<string, number>()
   const concurrency = listed.map(({ happening }) => concurrentWith(happening, solution))
   return listed.map((one, index) => {
@@ -79,12 +86,29 @@ export function offeredEvents(solution: Solution): OfferedEvent[] {
       },
       place,
       nodes: nodesOf(letters, happening),
-      isMain: ranked.indexOf(one) < mainMax && one.rank < repeatRank,
+      isMain: main.includes(place) && one.rank < repeatRank,
       concurrent: listed
         .slice(0, index)
         .flatMap((earlier, other) => (concurrency[other]!(happening) ? earlier.place : [])),
+      outlasted: listed
+        .slice(index + 1)
+        .flatMap((later) => (lastsAt(happening, later.happening) ? later.place : [])),
+      likePlaces: placesOf(event, solution),
     }
   })
+}
+
+function lastsAt({ event, untilSeq = Infinity }: Happening, { seq }: Happening): boolean {
+  return event.kind === 'fault' && !isInstant(event.fault) && seq < untilSeq
+}
+
+function placesOf(event: EventPattern, { earlier = [], happenings }: Solution): number[] {
+  return [...earlier, ...happenings]
+    .entries()
+    .filter(([, one]) => matches(event, one))
+    .map(([index]) => index - earlier.length)
+    .take(offeredCountMax + 1)
+    .toArray()
 }
 
 function listedEvents(solution: Solution): Listed[] {
@@ -93,28 +117,35 @@ function listedEvents(solution: Solution): Listed[] {
   return solution.happenings.flatMap((happening, place) => {
     const isMove =
       happening.at === null || (happening.event.kind === 'request' && solution.isOwnClient(happening.at))
-    if (isMove) counts.clear()
+    // What follows a failed election is no repetition of what led to it.
+    if (happening.event.kind === 'split') earlier.length = 0
+    if (isMove || happening.event.kind === 'split') counts.clear()
     return patternsOf(happening, solution).flatMap((event): Listed[] => {
       const letters = lettersOf(event, happening, solution)
       const key = canonicalJson([event, letters])
       const count = counts.get(key) ?? 0
       counts.set(key, count + 1)
       if (count >= solution.repeatsMax) return []
-      const isMinor = count > 0 || event.kind === 'sent' || happening.isSideEffect === true
+      const isMinor = count > 0 || happening.isRefusal === false || happening.isSideEffect === true
       const rank =
-        rankOf(event, isMove, solution) +
+        rankOf(happening, isMove, solution) +
         Number(isMinor) * repeatRank +
-        Number(!isMove && isLikeOthers(event, earlier)) * likeRank
+        Number(!isMove && !isTakeover(happening, solution) && isLikeOthers(event, earlier)) * likeRank
       earlier.push(event)
       return [{ event, letters, happening, place, rank }]
     })
   })
 }
 
-function rankOf({ kind }: EventPattern, isMove: boolean, { info }: Solution): number {
+function rankOf({ event: { kind }, election, node }: Happening, isMove: boolean, { info }: Solution): number {
   // Without a lasting leader, a role is only a phase of the protocol.
-  const isRoutine = kind === 'role' ? !hasLastingLeader(info) : kind === 'request' && !isMove
+  const isOfLeadership = hasLastingLeader(info) && (election !== undefined || node?.telling === 'leader')
+  const isRoutine = kind === 'role' ? !isOfLeadership : kind === 'request' && !isMove
   return isRoutine ? ranks.length : ranks.indexOf(kind)
+}
+
+export function isTakeover({ election }: Happening, { info }: Pick<Solution, 'info'>): boolean {
+  return election === 'wins' && hasLastingLeader(info)
 }
 
 function isLikeOthers(event: EventPattern, earlier: readonly EventPattern[]): boolean {
@@ -143,7 +174,7 @@ function lettersOf(
   if (event.kind === 'request' && !isOwnClient(happening.at!)) return {}
   return Object.fromEntries(
     nodeMembers.flatMap((member) => {
-      const letter = alphabet[lettered.findIndex((node) => node === happening[member]?.unnamed)]
+      const letter = letterAt(lettered.findIndex((node) => node === happening[member]?.unnamed))
       return letter === undefined ? [] : [[member, letter]]
     }),
   )
@@ -154,7 +185,7 @@ function nodesOf(letters: NodeWords, happening: Happening): NodeWords {
   return Object.fromEntries(members.map((member) => [member, happening[member]!.unnamed!]))
 }
 
-/** A fault is offered by itself, and at its key moment. */
+/** A fault is offered by itself and at its key moment, and a refusal by itself and with its rule. */
 function patternsOf(happening: Happening, { info, isOwnClient }: Solution): EventPattern[] {
   const { event, at, after = [] } = happening
   const named = Object.fromEntries(
@@ -170,10 +201,14 @@ function patternsOf(happening: Happening, { info, isOwnClient }: Solution): Even
     // A leader may answer just before or just after it is replaced, and a student cannot tell which.
     return [{ ...request, ...(named['node'] !== 'leader' && named), ...(hasResult && { value }) }]
   }
+  const moment = keyMomentsOf(info).find(({ id }) => event.kind === 'moment' && id === event.moment)
   // A change of role says the same.
-  const isOfRole = (id: string): boolean =>
-    keyMomentsOf(info).some((one) => one.id === id && one.when.kind === 'role')
-  if (event.kind === 'moment' && isOfRole(event.moment)) return []
+  if (moment?.when.kind === 'role') return []
+  if (moment?.namesNode) return [event]
+  if (event.kind === 'sent' && event.rule !== undefined) {
+    const { rule, ...plain } = { ...event, ...named }
+    return [plain, { ...plain, rule: rule! }]
+  }
   // It is chance which follower gets a new role, and a phase names its role itself.
   if (event.kind === 'role' && (named['node'] === 'follower' || !hasLastingLeader(info))) return [event]
   const plain = { ...event, ...named }

@@ -22,11 +22,14 @@ export type EventPattern =
   | { readonly kind: 'decision'; readonly decision: 'commit' | 'abort'; readonly node?: Party }
   /** A node removes entries from its log, because the leader has others. */
   | { readonly kind: 'overwrite'; readonly node?: Party }
-  /** Only on a board. `fields` has some of the message's. */
+  /** An election with several candidates is followed by another, and has no winner. */
+  | { readonly kind: 'split' }
+  /** Only on a board. `fields` has some of the message's. A refusal has the `rule` of the protocol that it follows from. */
   | {
       readonly kind: 'sent'
       readonly type: string
       readonly fields?: { readonly [name: string]: Json }
+      readonly rule?: string
       readonly from?: Party
       readonly to?: Party
     }
@@ -54,6 +57,10 @@ export interface EventGoal {
   readonly nodes?: NodeWords
   /** It may also come before the event above it, and before those that may come before that. */
   readonly anyOrder?: boolean
+  /** A fault must still last at the events of so many of the following goals. With 0, the author has chosen none. */
+  readonly lastsFor?: number
+  /** It may happen at most so often, at any nodes, from the start to the next goal's event, or else to the end. */
+  readonly countMax?: number
   /** Which of several like events in the editor's list it was ticked as, from 2. It changes no grade. */
   readonly occurrence?: number
 }

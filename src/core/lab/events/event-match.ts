@@ -50,12 +50,15 @@ export function matchedEvents<G extends EventGoal>(
   happenings: readonly Happening[],
   accepts: (goal: G, happening: Happening) => boolean = () => true,
 ): readonly (Happening | null)[] {
-  const letters = goals.map((goal) => bindingLetters(goal, goals))
-  const candidates = goals.map((goal) =>
-    happenings.flatMap((one, place) =>
-      matches(goal.event, one) && isAtNodes(goal, one) && accepts(goal, one) ? place : [],
-    ),
+  const letters = bindingLetters(goals)
+  const like = goals.map((goal) =>
+    happenings.flatMap((one, place) => (matches(goal.event, one) && accepts(goal, one) ? place : [])),
   )
+  const candidates = goals.map((goal, index) =>
+    like[index]!.filter((place) => isAtNodes(goal, happenings[place]!)),
+  )
+  /** For each goal, the place of its first event beyond `countMax`. */
+  const excess = goals.map(({ countMax = Infinity }, index) => like[index]![countMax] ?? Infinity)
   let best = { found: [] as Progress['found'], missedCount: Infinity }
 
   function search({ found, binding, start: groupStart, end }: Progress, missedCount: number): void {
@@ -63,18 +66,23 @@ export function matchedEvents<G extends EventGoal>(
     const goal = goals[found.length]
     if (goal === undefined) return void (best = { found, missedCount })
     const start = goal.anyOrder === true ? groupStart : end
-    // A later event is worth a try only with other nodes, as another fault to end, or if it leaves this one to another goal.
+    // A later event is worth a try only with other nodes, as another fault that ends later, or if it leaves this one to another goal.
     const tried = new Set<string>()
     const rivals = goals.slice(found.length + 1).filter(({ anyOrder }) => anyOrder === true)
     const begun = found.filter((_, index) => isEndOf(goal, goals[index]!))
-    const isEnded = goals.some((other) => isEndOf(other, goal))
+    const hasEnd = (goal.lastsFor ?? 0) > 0 || goals.some((other) => isEndOf(other, goal))
+    const lasting = found.filter((_, index) => index + (goals[index]!.lastsFor ?? 0) >= found.length)
+    const untilSeq = Math.min(...lasting.map((fault) => fault?.untilSeq ?? Infinity))
+    const isTooOften = found.length === goals.length - 1 && excess.at(-1)! < Infinity
+    const untilPlace = isTooOften ? 0 : Math.min(excess[found.length]!, excess[found.length - 1] ?? Infinity)
     for (const place of candidates[found.length]!) {
       const happening = happenings[place]!
+      if (place >= untilPlace || happening.seq >= untilSeq) break
       if (!isWithin(start, happening, place) || found.includes(happening)) continue
       if (begun.length > 0 && !begun.some((fault) => fault?.id === happening.id)) continue
       for (const bound of bindings(binding, goal.event, letters[found.length]!, happening)) {
         const choice = [
-          isEnded && happening.id,
+          hasEnd && happening.id,
           ...bound.values(),
           ...rivals.map(({ event }) => matches(event, happening)),
         ].join()
@@ -96,6 +104,31 @@ export function matchedEvents<G extends EventGoal>(
 
   search({ found: [], binding: new Map(), start: always, end: always }, 0)
   return best.found
+}
+
+/** Why a goal has no event: it did not happen at all, or which of the conditions on it was not kept. */
+export type Miss = 'no' | 'moment' | 'otherNode' | 'ended' | 'often' | 'early'
+
+/** For the goal at `index`, for which `matchedEvents` finds nothing. */
+export function missOf<G extends EventGoal>(
+  goals: readonly G[],
+  index: number,
+  happenings: readonly Happening[],
+  accepts: (goal: G, happening: Happening) => boolean = () => true,
+): Miss {
+  const goal = goals[index]!
+  const happens = (event: EventPattern): boolean =>
+    happenings.some((one) => matches(event, one) && accepts(goal, one))
+  if (!happens(goal.event)) {
+    const { after: _, ...anytime } = { after: '', ...goal.event }
+    return happens(anytime) ? 'moment' : 'no'
+  }
+  const eased: readonly [Miss, readonly G[]][] = [
+    ['otherNode', goals.with(index, { ...goal, letters: {}, nodes: {} })],
+    ['ended', goals.map((one) => ({ ...one, lastsFor: 0 }))],
+    ['often', goals.map((one) => ({ ...one, countMax: Infinity }))],
+  ]
+  return eased.find(([, some]) => matchedEvents(some, happenings, accepts)[index])?.[0] ?? 'early'
 }
 
 const always: Limit = { place: 0, seq: 0, answerSeq: 0 }

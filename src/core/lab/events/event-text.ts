@@ -4,12 +4,13 @@ import { fieldName, messageName } from '../../model/display/message-names.ts'
 import { moveRoles } from '../../model/meaning.ts'
 import type { Operation } from '../../model/operation.ts'
 import { describeRequest } from '../../model/display/request-text.ts'
+import { ruleTitleKey } from '../../protocol/_parts/guide.ts'
 import { momentText, roleText } from '../../protocol/_parts/role-text.ts'
 import type { ProtocolInfo } from '../../protocol/contract.ts'
 import { textFor, verbatim, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { EventPattern, Party } from './event-goal.ts'
 
-/** Without a capital: `the coordinator crashes, after a yes vote is on disk and before the next key moment`. */
+/** Without a capital: `the coordinator crashes right after a yes vote is on disk`. */
 export function eventText(event: EventPattern, info: ProtocolInfo): CatalogueText {
   const who = (party: Party | undefined): CatalogueText => {
     const role = moveRoles.find((one) => one === party)
@@ -41,11 +42,18 @@ export function eventText(event: EventPattern, info: ProtocolInfo): CatalogueTex
       return textFor('eventGoal.decision', { node: who(event.node), decision: event.decision })
     case 'overwrite':
       return at(textFor('eventGoal.overwrite'), event.node)
+    case 'split':
+      return textFor('eventGoal.split')
     case 'sent':
     case 'lost': {
       const ends = Number(event.from !== undefined) + 2 * Number(event.to !== undefined)
       const values = { type: messageText(event, info), from: who(event.from), to: who(event.to) }
-      return textFor(`eventGoal.${event.kind}`, { ...values, ends: ['none', 'from', 'to', 'both'][ends]! })
+      const message = textFor(`eventGoal.${event.kind}`, {
+        ...values,
+        ends: ['none', 'from', 'to', 'both'][ends]!,
+      })
+      if (event.kind === 'lost' || event.rule === undefined) return message
+      return textFor('eventGoal.byRule', { message, rule: textFor(ruleTitleKey(info.id, event.rule)) })
     }
     case 'fault': {
       const isOfNode = event.node !== undefined || ['crash', 'pause'].includes(event.fault)

@@ -12,6 +12,7 @@ import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import { sidesOf } from '../../trace/injection.ts'
 import type { EventPattern } from './event-goal.ts'
 import { NodeParties, type Parties } from './node-parties.ts'
+import { SplitElections } from './split-elections.ts'
 
 export interface Happening {
   /** With every member but those that name nodes or a key moment. */
@@ -33,9 +34,17 @@ export interface Happening {
   readonly isSideEffect?: boolean
   /** For a fault and its end, the fault's id. */
   readonly id?: string
+  /** For a fault that has ended, its end. */
+  readonly untilSeq?: number
+  /** For a new role: the node stands for election, or has won one. */
+  readonly election?: 'stands' | 'wins'
+  /** The message turns a request down. */
+  readonly isRefusal?: boolean
 }
 
 const tellingNames = ['value', 'vote', 'decision', 'outcome', 'state']
+
+const refusalTypes = ['Nack', 'Refused']
 
 /** Unlike a crash, these faults do nothing unless they last. */
 const lastingFaults = ['partition', 'pause']
@@ -50,6 +59,7 @@ export class HappeningFold {
   readonly #happenings: Happening[] = []
   readonly #parties: NodeParties
   readonly #moments = new MomentWatch()
+  readonly #elections: SplitElections
   readonly #inFlight = new Map<number, Sending>()
   readonly #requests = new Map<Address, { readonly invoked: EventOf<'invoked'>; node?: Parties }>()
   readonly #faultTargets = new Map<string, Parties>()
@@ -66,11 +76,18 @@ export class HappeningFold {
     this.#listsSendings = listsSendings
     this.#parties = new NodeParties(experiment)
     this.#moments.moments = keyMomentsOf(protocolInfoOf(experiment))
+    this.#elections = new SplitElections(this.#moments.moments)
   }
 
   /** In the order of the trace. */
   get happenings(): Happening[] {
-    return this.#happenings.toSorted((a, b) => a.seq - b.seq)
+    const splits = this.#elections.ends.map(({ node: at, seq, timeUs }): Happening => ({
+      event: { kind: 'split' },
+      at,
+      seq,
+      timeUs,
+    }))
+    return [...splits, ...this.#happenings].sort((a, b) => a.seq - b.seq)
   }
 
   /** The messages that have neither arrived nor been dropped, as if they were lost now. */
@@ -82,6 +99,7 @@ export class HappeningFold {
     this.#observeMessage(event)
     this.#observeStep(event)
     this.#parties.observe(event)
+    this.#elections.observe(event)
     this.#moments.observe(event, event.timeUs)
     const { seq, timeUs } = event
     for (let one = this.#moments.takeDurable(); one !== null; one = this.#moments.takeDurable()) {
@@ -123,7 +141,7 @@ export class HappeningFold {
     if (last?.at === at && last.timeUs === timeUs && jsonDifference(last.event, event) === null) {
       const roles = new Map([...last.to!.roles, ...to.roles])
       this.#happenings.splice(-1, 1, { ...last, to: { roles, telling: null } })
-    } else this.#happenings.push({ event, from, to, at, seq, timeUs })
+    } else this.#happenings.push({ event, from, to, at, seq, timeUs, isRefusal: isRefusal(message) })
   }
 
   #observeStep(event: TraceEvent): void {
@@ -141,9 +159,13 @@ export class HappeningFold {
   /** A partition or a pause that ends at the instant of its start has not happened. */
   #observeHeal(healed: EventOf<'healed'>): void {
     const place = this.#happenings.findLastIndex(({ id }) => id === healed.fault)
-    const lengthUs = healed.timeUs - (this.#happenings[place]?.timeUs ?? -Infinity)
-    if (lastingFaults.includes(healed.faultKind) && lengthUs <= pauseGapUs) this.#happenings.splice(place, 1)
-    else this.#happenings.push(this.#ofHeal(healed))
+    const fault = this.#happenings[place]
+    const lengthUs = healed.timeUs - (fault?.timeUs ?? -Infinity)
+    if (lastingFaults.includes(healed.faultKind) && lengthUs <= pauseGapUs)
+      return void this.#happenings.splice(place, 1)
+    const end = this.#ofHeal(healed)
+    if (fault !== undefined) this.#happenings[place] = { ...fault, untilSeq: end.seq }
+    this.#happenings.push(end)
   }
 
   #ofRequest({ client, outcome, value }: EventOf<'completed'>): Omit<Happening, 'seq' | 'timeUs'> | null {
@@ -165,8 +187,11 @@ export class HappeningFold {
     }
     if (note.kind === 'truncated' && Reflect.get(note, 'damaged') !== true)
       return { event: { kind: 'overwrite' }, node, at }
-    const isNewRole = isRoleNote(note) && this.#parties.isChange(at, note)
-    return isNewRole ? { event: { kind: 'role', role: note.role }, node, at } : null
+    if (!isRoleNote(note)) return null
+    const role = { event: { kind: 'role', role: note.role }, node, at } as const
+    // A candidate that stands again keeps its role, but that is a new election.
+    if (this.#elections.isCandidacy(note)) return { ...role, election: 'stands' }
+    return this.#parties.isChange(at, note) ? { ...role, ...(note.leads && { election: 'wins' }) } : null
   }
 
   /** A partition hits the nodes on its smaller side. */
@@ -199,6 +224,11 @@ function tellingFields(message: object): { [name: string]: Json } {
   const isTelling = ([name, value]: [string, unknown]): boolean =>
     typeof value === 'boolean' || (tellingNames.includes(name) && ['string', 'number'].includes(typeof value))
   return Object.fromEntries(Object.entries(message).filter(isTelling))
+}
+
+function isRefusal(message: Sending['sent']['message']): boolean {
+  const [isGranted, vote] = [Reflect.get(message, 'granted'), Reflect.get(message, 'vote')] as unknown[]
+  return isGranted === false || vote === 'no' || refusalTypes.includes(message.type)
 }
 
 function lossOf({ sent, from, to }: Sending, loss: Pick<TraceEvent, 'seq' | 'timeUs'>): Happening {

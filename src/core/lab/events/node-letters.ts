@@ -2,32 +2,43 @@
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { isEventGoal, nodeMembers, partyOf, type EventGoal, type NodeWords } from './event-goal.ts'
 
-/**
- * The goal's letters that say something beside these goals: the letter occurs again, or another one has the same role.
- * Only those are shown, and only those are graded.
- */
-export function bindingLetters(
-  goal: { readonly kind: string },
-  goals: readonly { kind: string }[],
-): NodeWords {
-  if (!isEventGoal(goal)) return {}
-  const all = goals.filter(isEventGoal).flatMap(mentionsIn)
-  const binding = mentionsIn(goal).filter(
-    ({ letter, party }) => all.filter((other) => other.letter === letter || other.party === party).length > 1,
-  )
-  return Object.fromEntries(binding.map(({ member, letter }) => [member, letter]))
+const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ'
+
+export function letterAt(index: number): string | undefined {
+  return alphabet[index]
 }
 
-/** What students read beside the goal about its nodes; null if any will do. */
+/**
+ * For each goal, the letters that say something beside the others: the letter occurs again, or another one has the same
+ * role. Only those are graded and shown, as A, B and so on in the order of the goals.
+ */
+export function bindingLetters(goals: readonly { readonly kind: string }[]): NodeWords[] {
+  const mentions = goals.map((goal) => (isEventGoal(goal) ? mentionsIn(goal) : []))
+  const all = mentions.flat()
+  const binding = all.filter(
+    ({ letter, party }) => all.filter((other) => other.letter === letter || other.party === party).length > 1,
+  )
+  const inOrder = [...new Set(binding.map(({ letter }) => letter))]
+  return mentions.map((own) =>
+    Object.fromEntries(
+      own
+        .filter((one) => binding.includes(one))
+        .map(({ member, letter }) => [member, letterAt(inOrder.indexOf(letter)) ?? `${letter}′`]),
+    ),
+  )
+}
+
+/** The words about the goal's nodes that stand beside it; null if any will do. */
 export function nodesOfGoal(
   goal: { readonly kind: string },
   goals: readonly { kind: string }[],
 ): CatalogueText | null {
-  return isEventGoal(goal) ? nodeWordsText({ ...bindingLetters(goal, goals), ...goal.nodes }) : null
+  if (!isEventGoal(goal)) return null
+  return nodeWordsText({ ...bindingLetters(goals)[goals.indexOf(goal)], ...goal.nodes })
 }
 
 export function hasLetters(goal: { readonly kind: string }, goals: readonly { kind: string }[]): boolean {
-  return Object.keys(bindingLetters(goal, goals)).length > 0
+  return Object.keys(bindingLetters(goals)[goals.indexOf(goal)] ?? {}).length > 0
 }
 
 /** `node A`, `from node n1 to node n3`; null without a word. */

@@ -107,10 +107,14 @@ export function rulesOf({ id, rules = [] }: Protocol): Rule[] {
   return rules.flatMap((rule) => (rule.needsClock ? [] : wordedRule(id, rule)))
 }
 
+export function ruleTitleKey(protocol: string, id: string): string {
+  return `rule.${protocol}.${id}.title`
+}
+
 export function wordedRule(protocol: string, { id, cites, change, isExtension }: RuleDefinition): Rule {
   return {
     id,
-    title: textFor(`rule.${protocol}.${id}.title`),
+    title: textFor(ruleTitleKey(protocol, id)),
     text: textFor(`rule.${protocol}.${id}.text`),
     cites,
     isExtension: isExtension ?? false,

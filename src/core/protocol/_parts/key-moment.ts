@@ -10,6 +10,8 @@ export interface KeyMoment {
   readonly when: { readonly kind: string; readonly [field: string]: string | boolean }
   /** A further condition on the row that is written. */
   readonly isRow?: (value: Json) => boolean
+  /** Its text says whose moment it is, as "a backup takes over" does. */
+  readonly namesNode?: true
   /**
    * The kind of moment that other protocols have too. There, a move waits for that one. At a `decision`, the
    * outcome of a request is final; at a `vote`, a participant has promised to commit.

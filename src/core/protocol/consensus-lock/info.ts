@@ -108,7 +108,7 @@ export const consensusLockInfo: ProtocolInfo = {
     { id: 'lockGranted', when: { kind: 'granted' } },
     { id: 'sessionExpires', when: { kind: 'expired' } },
     { id: 'tokenRejected', when: { kind: 'fenced' } },
-    { id: 'leaderTakesOver', shared: 'takeover', when: { kind: 'tookOver' } },
+    { id: 'leaderTakesOver', namesNode: true, shared: 'takeover', when: { kind: 'tookOver' } },
   ],
   specialRole: lockHolders,
   workloads: ['counter'],

@@ -125,7 +125,7 @@ export const primaryBackupInfo: ProtocolInfo = {
   keyMoments: [
     writeOnDisk,
     { id: 'viewAnnounced', when: { kind: 'viewed' } },
-    { id: 'backupTakesOver', shared: 'takeover', when: { kind: 'tookOver' } },
+    { id: 'backupTakesOver', namesNode: true, shared: 'takeover', when: { kind: 'tookOver' } },
     { id: 'recordsDiscarded', when: { kind: 'discarded' } },
   ],
   workloads: ['kv', 'register', 'set', 'list-append', 'rw-register'],

@@ -105,13 +105,13 @@ export const shardedCommitInfo: ProtocolInfo = {
   ],
   keyMoments: [
     { id: 'transactionBegins', when: { kind: 'began' } },
-    { id: 'shardVotesYes', shared: 'vote', when: { kind: 'voted', vote: 'yes' } },
+    { id: 'shardVotesYes', namesNode: true, shared: 'vote', when: { kind: 'voted', vote: 'yes' } },
     {
       id: 'decisionReplicated',
       shared: 'decision',
       when: { kind: 'decided', at: 'coordinator', decision: 'commit' },
     },
-    { id: 'leaderTakesOver', shared: 'takeover', when: { kind: 'tookOver' } },
+    { id: 'leaderTakesOver', namesNode: true, shared: 'takeover', when: { kind: 'tookOver' } },
   ],
   workloads: ['bank'],
   sessions: true,

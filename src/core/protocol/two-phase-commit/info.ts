@@ -89,7 +89,7 @@ export const twoPhaseCommitInfo: ProtocolInfo = {
     { id: 'transactionBegins', when: { kind: 'began' } },
     { id: 'yesVoteOnDisk', shared: 'vote', when: { kind: 'put', table: 'prepared' } },
     { id: 'decisionOnDisk', shared: 'decision', when: { kind: 'put', table: 'commits' } },
-    { id: 'participantBlocks', when: { kind: 'blocked' } },
+    { id: 'participantBlocks', namesNode: true, when: { kind: 'blocked' } },
   ],
   workloads: ['bank'],
   sessions: false,

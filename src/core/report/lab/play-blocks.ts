@@ -1,5 +1,5 @@
 /** A puzzle step: the student's own moves, the position that they led to, and the prediction about them. */
-import { nodesOfGoal } from '../../lab/events/node-letters.ts'
+import { termsOfGoal } from '../../lab/events/goal-terms.ts'
 import { verbatim } from '../../text/catalogue-text.ts'
 import { holds } from '../../board/goal.ts'
 import { playMoves } from '../../board/play.ts'
@@ -31,9 +31,8 @@ export function playBlocks({ step, graded }: ReportedStep<PuzzleStep>, parts: Re
     'message' in move ? [move.message.from, move.message.to] : 'node' in move ? [move.node] : [],
   )
   const goal = step.goal.map((condition) => {
-    const [event, letters] = [condition.label[parts.language], nodesOfGoal(condition, step.goal)]
-    const text =
-      letters === null ? event : parts.say('eventGoal.lettered', { event: verbatim(event), letters })
+    const [event, terms] = [condition.label[parts.language], termsOfGoal(condition, step.goal)]
+    const text = terms === null ? event : parts.say('eventGoal.withTerms', { event: verbatim(event), terms })
     return { text, isRight: holds(condition, play) }
   })
   const notes = [

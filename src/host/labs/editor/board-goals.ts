@@ -9,13 +9,17 @@ import type { NodeId } from '../../../core/model/identity.ts'
 import { isRoleNote } from '../../../core/model/note.ts'
 import { checkName } from '../../../core/narrative/verdict-text.ts'
 import { leaderWord } from '../../../core/protocol/_parts/leader-word.ts'
-import { hasLastingLeader } from '../../../core/protocol/_parts/move-roles.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
 import { hasMessage } from '../../../core/text/catalogue.ts'
 import { happeningsInPlay } from '../../../core/board/play-events.ts'
 import type { OfferedEvent } from '../../../core/lab/editing/event-choice.ts'
-import { inListedOrder, offeredEvents, unnamedNodes } from '../../../core/lab/editing/offered-events.ts'
+import {
+  inListedOrder,
+  isTakeover,
+  offeredEvents,
+  unnamedNodes,
+} from '../../../core/lab/editing/offered-events.ts'
 import { endSeqOf } from '../../../core/lab/events/happenings.ts'
 import type { Position } from '../../../core/lab/board/board.ts'
 
@@ -34,8 +38,9 @@ export function goalsReached(
   const happenings = inListedOrder(happeningsInPlay(end)).filter(
     ({ event }) => !('type' in event) || !rules.hidden.includes(event.type),
   )
+  const info = protocolInfoOf(rules.experiment)
   const events = offeredEvents({
-    info: protocolInfoOf(rules.experiment),
+    info,
     happenings,
     trace: end.trace,
     isOwnClient: () => true,
@@ -45,14 +50,16 @@ export function goalsReached(
   const candidates = [
     ...events.map(({ goal, place }) => ({
       condition: goal,
+      isTakeover: isTakeover(happenings[place]!, { info }),
       isReached: () => endSeqOf(happenings[place]!) <= play.trace.at(-1)!.seq,
     })),
     ...conditionsBetween(play, end).map((condition) => ({
       condition,
+      isTakeover: false,
       isReached: () => holds(condition, play),
     })),
   ]
-  const goals = candidates.map(({ condition }) => ({ condition, counts: [] as number[] }))
+  const goals = candidates.map(({ isReached: _, ...goal }) => ({ ...goal, counts: [] as number[] }))
   for (const move of moves) {
     if (play.take(move) === null) break
     for (const [index, { isReached }] of candidates.entries())
@@ -61,7 +68,7 @@ export function goalsReached(
   return { goals, events }
 }
 
-/** A violation or a fact is what most plays are about. Otherwise it is the last answer, unless that is a decree's value, which students are to find. */
+/** A violation or a fact is what most plays are about. Otherwise it is the last answer, unless that is a decree's value, which students are to find, or else the last election. */
 export function likeliestGoal(goals: readonly ReachedGoal[]): ReachedGoal | undefined {
   return (
     goals.find(({ condition }) => condition.kind === 'violated' || condition.kind === 'fact') ??
@@ -71,6 +78,7 @@ export function likeliestGoal(goals: readonly ReachedGoal[]): ReachedGoal | unde
         condition.event.kind === 'request' &&
         condition.event.operation['f'] !== 'propose',
     ) ??
+    goals.findLast((goal) => goal.isTakeover) ??
     goals.find(({ condition }) => condition.kind !== 'event') ??
     goals.at(-1)
   )
@@ -122,24 +130,19 @@ function namedFacts({ facts }: Position): GoalCondition[] {
   })
 }
 
-/** One more election than the start has had: of any node, and of each. A leader that is given was not elected. */
+/** For each node, one more election than it had won at the start. A leader that is given was not elected. */
 function elections(start: Play, end: Play): GoalCondition[] {
   const info = protocolInfoOf(start.rules.experiment)
-  if (!hasLastingLeader(info)) return []
   const before = leadersIn(start)
-  const changed = happeningsInPlay(end).flatMap(({ event, at }) => (event.kind === 'role' ? [at] : []))
-  const later = leadersIn(end).slice(before.length)
-  const [leads, role] = [{ kind: 'noted', note: 'role', where: { leads: true } } as const, leaderWord(info)]
-  const ofAny = { ...leads, min: before.length + 1, label: label('elected', { role }) }
-  const ofEach = start.position.nodes
-    .filter(({ node }) => changed.includes(node))
-    .map(({ node }) => ({
-      ...leads,
-      node,
-      min: before.filter((one) => one === node).length + 1,
-      label: label('leads', { node, role }),
-    }))
-  return later.every((node) => changed.includes(node)) ? [ofAny, ...ofEach] : ofEach
+  const winners = happeningsInPlay(end).flatMap((one) => (isTakeover(one, { info }) ? [one.at!] : []))
+  return [...new Set(winners)].sort().map((node) => ({
+    kind: 'noted',
+    note: 'role',
+    where: { leads: true },
+    node,
+    min: before.filter((one) => one === node).length + 1,
+    label: label('leads', { node, role: leaderWord(info) }),
+  }))
 }
 
 function leadersIn({ trace }: Play): NodeId[] {

@@ -32,6 +32,9 @@ export function runEvents(
   const offered = offeredEvents({
     info: protocolInfoOf(step.experiment),
     happenings,
+    earlier: happeningsInRun(collectRunData(runs.solution[0]!)).filter(
+      ({ seq }) => seq < (solved[0]![0]?.seq ?? 0),
+    ),
     trace: [...whole.events],
     isOwnClient,
     lettered: unnamedNodes(happenings.filter(({ event }) => event.kind === 'fault')),

@@ -218,6 +218,8 @@ export const stepFields: { readonly [Kind in StepSpec['kind']]: Fields<Extract<S
         letters: true,
         nodes: true,
         anyOrder: true,
+        lastsFor: true,
+        countMax: true,
         occurrence: false,
         hidden: false,
         help: false,

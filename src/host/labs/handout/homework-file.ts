@@ -1,4 +1,5 @@
 /** Turns a valid lab.json into homework, in two stages: the teacher keeps the first, and students get the second. */
+import { shownGoals } from '../../../core/lab/events/goal-terms.ts'
 import { stateAsMarkdown } from '../../../core/lab/board/given-state.ts'
 import { homeworkOptionId } from '../../../core/lab/grading/option-ids.ts'
 import type { Lab, LabStep } from '../../../core/lab/lab.ts'
@@ -73,8 +74,8 @@ function sealedStep(spec: JsonObject, step: LabStep): JsonObject {
 /** An opening moment names a goal by its position, so it goes with them. */
 function withoutHiddenGoals(spec: JsonObject): JsonObject {
   const name = spec['kind'] === 'puzzle' ? 'goal' : 'checks'
-  const goals = (spec[name] ?? []) as readonly JsonObject[]
-  const shown = goals.filter(({ hidden }) => hidden !== true)
+  const goals = (spec[name] ?? []) as readonly (JsonObject & { kind: string })[]
+  const shown = shownGoals(goals)
   if (shown.length === goals.length) return spec
   const shows = 'shows' in spec && { shows: without(spec['shows'], 'moment') }
   return { ...spec, ...shows, [name]: shown, hasHiddenGoals: true }

@@ -18,7 +18,8 @@ import PuzzleComparison from './PuzzleComparison.vue'
 import PuzzleMoveList from './PuzzleMoveList.vue'
 import { useQuery } from '../../stores/host/use-query.ts'
 import { followsAnother } from '../../../core/lab/events/event-goal.ts'
-import { hasLetters, nodesOfGoal } from '../../../core/lab/events/node-letters.ts'
+import { termsOfGoal } from '../../../core/lab/events/goal-terms.ts'
+import { hasLetters } from '../../../core/lab/events/node-letters.ts'
 
 /** Where a play is kept. Each call returns the new state of the screen. */
 export interface PuzzleSource {
@@ -44,10 +45,12 @@ const compared = ref<number | null>(null)
 
 const protocol = computed(() => protocolInfoOf(view.value!.step.experiment))
 const moves = computed(() => view.value?.moves.map(({ move }) => move.text) ?? [])
-const goalNodes = computed(() => {
-  const goals = view.value!.step.goal
-  return goals.map((goal) => nodesOfGoal(goal, goals))
-})
+const goalTexts = computed(() =>
+  view.value!.step.goal.map((goal, _, goals) => {
+    const [event, terms] = [goal.label[currentLanguage.value], termsOfGoal(goal, goals)]
+    return terms === null ? event : t('eventGoal.withTerms', { event, terms: localize(terms) })
+  }),
+)
 const replay = computed(() => (compared.value === null ? null : (view.value?.replay ?? null)))
 const question = computed(() =>
   view.value?.isWon && view.value.replay === null ? view.value.step.correct?.question : undefined,
@@ -65,7 +68,7 @@ const verdict = computed(() => {
 const finding = computed(() => {
   const { step, violation } = view.value!
   return violation === null || isPlainServer(step)
-    ? step.goal.map(({ label }) => label[currentLanguage.value]).join(' · ')
+    ? goalTexts.value.join(' · ')
     : t('labHistory.checker', { verdict: localize(violation) })
 })
 const last = computed(() => view.value?.moves.at(-1))
@@ -159,9 +162,10 @@ useQuery(source.load, () => [], {
           <li v-for="(goal, i) in view.step.goal" :key="i" :class="{ reached: view.goal[i] }">
             <Icon :name="view.goal[i] ? 'check' : 'target'" />
             <span v-if="followsAnother(goal, view.step.goal)" class="soft">{{ t('board.then') }}</span
-            >{{ goal.label[currentLanguage] }}
-            <span v-if="goalNodes[i]">({{ localize(goalNodes[i]) }})</span>
-            <span class="small soft">{{ t(view.goal[i] ? 'board.reached' : 'board.notYet') }}</span>
+            >{{ goalTexts[i] }}
+            <span class="small soft">{{
+              view.goal[i] ? t('board.reached') : t('board.notYet', { miss: view.misses[i]! })
+            }}</span>
           </li>
         </ul>
         <p v-if="!replay && view.step.goal.some((goal, _, all) => hasLetters(goal, all))" class="soft small">
@@ -220,7 +224,7 @@ useQuery(source.load, () => [], {
         <p v-if="verdict" class="verdict" :class="{ right: verdict.isRight }">
           <Icon :name="verdict.isRight ? 'check' : 'cross'" />{{ verdict.text }}
         </p>
-        <Prose v-if="view.step.hasHiddenGoals" :text="view.step.text[currentLanguage]" />
+        <Prose v-if="view.step.hasHiddenGoals || !view.step.why" :text="view.step.text[currentLanguage]" />
         <Prose v-if="view.step.why" :text="view.step.why[currentLanguage]" />
         <p class="buttons"><slot :is-won="view.isWon" /></p>
       </section>

@@ -1,33 +1,22 @@
 /** Goals that ask for the events of an author's solution. */
 import { describe, expect, test } from 'vitest'
-import { deliverOldest } from '../../../../src/core/board/deliver-all.ts'
 import { isWon } from '../../../../src/core/board/goal.ts'
 import { movesOf, Play, playMoves } from '../../../../src/core/board/play.ts'
 import { puzzleResult } from '../../../../src/core/board/puzzle-result.ts'
 import type { PuzzleStep } from '../../../../src/core/lab/board/puzzle.ts'
-import { startOfPlay } from '../../../../src/core/lab/board/saved-play.ts'
 import { evaluateChecks, evaluateStep } from '../../../../src/core/lab/checks/evaluate.ts'
 import { ChecksSoFar } from '../../../../src/core/lab/checks/checks-so-far.ts'
-import {
-  conditionKey,
-  endingAtWin,
-  withToggledGoal,
-  type BoardStep,
-  type EditedGoal,
-} from '../../../../src/core/lab/editing/board-task.ts'
+import { endingAtWin, type BoardStep, type EditedGoal } from '../../../../src/core/lab/editing/board-task.ts'
 import { withMembers, type EditedLab } from '../../../../src/core/lab/editing/edited-lab.ts'
-import { withToggledEvent } from '../../../../src/core/lab/editing/event-choice.ts'
 import { withGapsFilled } from '../../../../src/core/lab/editing/gaps.ts'
 import { isShortcut } from '../../../../src/core/lab/editing/goals.ts'
-import { stepFromRun, type RunStep } from '../../../../src/core/lab/editing/run-task.ts'
-import type { EventGoal, EventPattern } from '../../../../src/core/lab/events/event-goal.ts'
+import { type RunStep } from '../../../../src/core/lab/editing/run-task.ts'
+import type { EventPattern } from '../../../../src/core/lab/events/event-goal.ts'
 import { happeningsOf } from '../../../../src/core/lab/events/happenings.ts'
 import type { ExperimentStep, Lab, LabCheck } from '../../../../src/core/lab/lab.ts'
 import type { Fault } from '../../../../src/core/model/fault.ts'
 import type { Intervention } from '../../../../src/core/model/intervention.ts'
-import { validExperiment } from '../../../../src/host/experiments/experiment-text.ts'
 import { parseEditedLab } from '../../../../src/host/labs/editor/lab-problems.ts'
-import { stepFrom } from '../../../../src/host/labs/editor/new-steps.ts'
 import { labOf } from '../../../../src/host/labs/files/lab-file.ts'
 import { sealedHomework, type LabJson } from '../../../../src/host/labs/handout/homework-file.ts'
 import { runOfAttempt } from '../../../../src/host/labs/verification/task-trial.ts'
@@ -39,41 +28,7 @@ import { gradeSubmission } from '../../../../src/host/labs/grading/submission-gr
 import { runExperiment } from '../../../../src/host/run/run-experiment.ts'
 import { submissionText, text } from '../small-lab.ts'
 import { checked, labWith, trialOf } from './edited-labs.ts'
-
-const fromBoard = (id: string, moves: readonly string[]) =>
-  stepFrom({ kind: 'board', play: findPlay(id), state: { ...startOfPlay, moves } }, ['en']) as BoardStep
-
-/** The task with these events as its only goals. Each is ticked in turn, as in the editor. */
-async function ticking(
-  made: BoardStep,
-  ...wanted: readonly (EventPattern & { nth?: number })[]
-): Promise<BoardStep> {
-  const { goals, events } = (await trialOf(made)).board!
-  let goal: EditedGoal[] = []
-  for (const { nth = 0, ...event } of wanted) {
-    const like = events.filter(
-      (one) =>
-        conditionKey({ ...one.goal, occurrence: 1 }) === conditionKey({ kind: 'event', event, label: {} }),
-    )
-    expect(like.length, JSON.stringify(events.map((one) => one.goal.event))).toBeGreaterThan(nth)
-    goal = withToggledGoal(goal, { ...like[nth]!.goal, label: { en: like[nth]!.goal.label.en } }, events)
-  }
-  const reached = goals.filter(({ condition }) =>
-    goal.some((one) => conditionKey(one) === conditionKey(condition)),
-  )
-  return endingAtWin({ ...made, goal }, reached)
-}
-
-const puzzleOf = (step: BoardStep) => parseEditedLab(labWith(step), '').steps[0] as PuzzleStep
-
-function played(puzzle: PuzzleStep, moves: readonly string[]): Play<PuzzleStep> {
-  const play = new Play(puzzle)
-  for (const move of moves)
-    if (move === 'deliver all') deliverOldest(play)
-    else if (!isWon(play)) expect(play.take(move), move).not.toBeNull()
-  return play
-}
-const wins = (step: BoardStep, ...moves: string[]) => isWon(played(puzzleOf(step), moves))
+import { fromBoard, played, puzzleOf, taskOf, ticking, tickingIn, wins } from './ticked-events.ts'
 
 describe('a write in one partition, and a read in another', () => {
   const solution = [
@@ -456,25 +411,6 @@ test('a solution of more moves than a play can have is refused with the limit', 
 })
 
 describe('in a run', () => {
-  const taskOf = (fields: object): RunStep => ({
-    ...stepFromRun(
-      { experiment: validExperiment({ name: 'Run', driver: 'simulated', ...fields }), moveRows: [] },
-      'task',
-      text,
-    ),
-    seeds: [1, 2],
-  })
-  async function tickingIn(made: RunStep, ...wanted: object[]): Promise<RunStep> {
-    const { events } = (await trialOf(made)).run!
-    const checks = wanted.reduce<readonly LabCheck[]>((goals, event) => {
-      const found = events.find(
-        ({ goal }) => conditionKey(goal) === conditionKey({ kind: 'event', event } as EditedGoal),
-      )
-      expect(found, JSON.stringify(events.map(({ goal }) => goal.event))).toBeDefined()
-      return withToggledEvent(goals, { ...found!.goal, label: text } as LabCheck & EventGoal, events)
-    }, [])
-    return { ...made, checks }
-  }
   const failover = taskOf({
     protocol: 'raft',
     nodes: 3,

@@ -13,6 +13,7 @@ import { bindingLetters, nodeWordsText } from '../../../../../core/lab/events/no
 import { localize, t } from '../../../../kit/text/text.ts'
 import { useLabEditing } from '../editing/use-lab-editing.ts'
 import { goalInLab } from './board-edits.ts'
+import EventLimits from './EventLimits.vue'
 import GoalPosing from './GoalPosing.vue'
 import { withPosed, type PosedGoal } from './posed-goal.ts'
 
@@ -55,7 +56,7 @@ function nodeChoices(row: Row): { id: NodeChoice; name: string }[] {
   if (namesOf(row) === '') return []
   const own = rows.value.filter(({ goal }) => goals.includes(goal))
   const all = own.map(({ goal, offer }) => (goal.letters ? goal : (offer?.goal ?? goal)))
-  const letters = nodeWordsText(bindingLetters(all[own.indexOf(row)]!, all))
+  const letters = nodeWordsText(bindingLetters(all)[own.indexOf(row)]!)
   const lettered =
     letters === null
       ? []
@@ -147,6 +148,11 @@ function remarkOn(row: Row): string {
         >
           <option v-for="{ id, name } in nodeChoices(row)" :key="id" :value="id">{{ name }}</option>
         </select>
+        <EventLimits
+          :goals="ticked.slice(ticked.indexOf(row.goal))"
+          :offered="offered"
+          @change="pose(row, $event)"
+        />
       </GoalPosing>
     </div>
     <slot />

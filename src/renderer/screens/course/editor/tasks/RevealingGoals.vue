@@ -2,7 +2,7 @@
 /** For Hand out: the goals that homework shows, and that name what a student may have to find, and those that it hides. */
 import { computed } from 'vue'
 import type { GoalCondition } from '../../../../../core/lab/board/puzzle.ts'
-import { nodesOfGoal } from '../../../../../core/lab/events/node-letters.ts'
+import { termsOfGoal } from '../../../../../core/lab/events/goal-terms.ts'
 import type { LabCheck } from '../../../../../core/lab/lab.ts'
 import { localize, t } from '../../../../kit/text/text.ts'
 import { useLabEditing } from '../editing/use-lab-editing.ts'
@@ -16,8 +16,8 @@ function isRevealing(goal: LabCheck | GoalCondition): boolean {
 }
 
 function wordsOf(goal: LabCheck | GoalCondition, all: readonly (LabCheck | GoalCondition)[]): string {
-  const [event, letters] = [read(goal.label), nodesOfGoal(goal, all)]
-  return letters === null ? event : t('eventGoal.lettered', { event, letters: localize(letters) })
+  const [event, terms] = [read(goal.label), termsOfGoal(goal, all)]
+  return terms === null ? event : t('eventGoal.withTerms', { event, terms: localize(terms) })
 }
 
 function linesOf(isListed: (goal: LabCheck | GoalCondition) => boolean): string[] {

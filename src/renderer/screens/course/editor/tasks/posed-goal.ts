@@ -8,6 +8,8 @@ export interface PosedGoal {
   readonly letters?: NodeWords
   readonly nodes?: NodeWords
   readonly anyOrder?: boolean
+  readonly lastsFor?: number
+  readonly countMax?: number
   readonly hidden?: boolean
 }
 
