@@ -40,6 +40,12 @@ const count = wholeNumber(0, Number.MAX_SAFE_INTEGER)
 const countsGuard = record({ ok: count, fail: count, info: count })
 
 const recomputed = new Map<string, RunAssessment>()
+/**
+ * The latest measures that were read, with their text. One screen opens a run and its parent several times, and validating
+ * a long run's series is most of each opening.
+ */
+let parsed: readonly { readonly text: string; readonly measures: Measures }[] = []
+const parsedMax = 3
 
 interface OpenFile {
   readonly path: string
@@ -55,14 +61,21 @@ interface OpenFile {
 export function storedMeasures({ path, version, database, content }: OpenFile): RunAssessment {
   const meta = metaOf(database)
   const storedVersion = measuresVersionOf(version, meta)
-  if (areMeasuresCurrent(storedVersion))
-    return asStored(validateWith(measuresGuard, JSON.parse(meta('measures')), 'measures'), content)
+  if (areMeasuresCurrent(storedVersion)) return asStored(parsedMeasures(meta('measures')), content)
   const key = `${meta('contentHash')} ${path}`
   const assessment =
     recomputed.get(key) ?? ofEarlierVersion({ path, version, database, content }, storedVersion)
   if (recomputed.size >= cachedMax) recomputed.clear()
   recomputed.set(key, assessment)
   return assessment
+}
+
+function parsedMeasures(text: string): Measures {
+  const found = parsed.find((one) => one.text === text)
+  if (found !== undefined) return found.measures
+  const measures = validateWith(measuresGuard, JSON.parse(text), 'measures')
+  parsed = [{ text, measures }, ...parsed].slice(0, parsedMax)
+  return measures
 }
 
 function asStored(measures: Measures, content: RunContent): RunAssessment {
