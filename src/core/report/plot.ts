@@ -99,14 +99,13 @@ export function drawValueAxis(axis: PlotAxis, { y, area }: PlotScales, hasLabels
   ]
 }
 
-export function drawLines(lines: readonly PlotLine[], { x, y, area }: PlotScales): Markup[] {
+export function drawLines(lines: readonly PlotLine[], scales: PlotScales): Markup[] {
+  const [x, y, area] = [skippingRepeats(scales.x), skippingRepeats(scales.y), scales.area]
   return lines.map(({ points, style }) => {
     const pixels = points.map((point) => (point.y === null ? null : ([x(point.x), y(point.y)] as const)))
-    const intervals = points.flatMap((point) =>
-      point.low === undefined || point.high === undefined
-        ? []
-        : { x: x(point.x), low: y(point.low), high: y(point.high) },
-    )
+    const intervals = points
+      .filter(({ low, high }) => low !== undefined && high !== undefined)
+      .map((point) => ({ x: x(point.x), low: y(point.low!), high: y(point.high!) }))
     const band = areaShape<(typeof intervals)[number]>(
       (point) => point.x,
       ({ low }) => low,
@@ -128,6 +127,16 @@ export function drawSwatch(style: LineStyle, x: number, y: number, width: number
     style,
     path('line', style.mark === 'dots' ? steps`M${x + width / 2} ${y}h0` : steps`M${x} ${y}h${width}`),
   )
+}
+
+/** In a line of steps, which may have thousands, each point shares a coordinate with the one before it. */
+function skippingRepeats(scale: (value: number) => number): (value: number) => number {
+  let [lastValue, lastPixel] = [NaN, NaN]
+  return (value) => {
+    if (value !== lastValue) lastPixel = scale(value)
+    lastValue = value
+    return lastPixel
+  }
 }
 
 function styled({ colour, dash, mark, width }: LineStyle, ...content: readonly Content[]): Markup {

@@ -9,7 +9,14 @@ import { small, textWidth } from '../../text/text-width.ts'
 import { percentAxis, scaleOf, type PlotAxis } from '../chart-axis.ts'
 import { lineStyles, metricSeries, type MetricLine } from '../metric-series.ts'
 import { quantity } from '../metric-figures.ts'
-import { drawLines, drawSwatch, drawValueAxis, type PlotLine, type PlotScales } from '../plot.ts'
+import {
+  drawLines,
+  drawSwatch,
+  drawValueAxis,
+  type PlotLine,
+  type PlotPoint,
+  type PlotScales,
+} from '../plot.ts'
 import { overlaps, type ChartFrame } from './chart-frame.ts'
 import type { ChartLimit, ChartRow, ChartRun, RowPlace, SeriesRowId } from './chart-rows.ts'
 import { label, outline, path, steps, type Box, type Content } from './markup.ts'
@@ -27,14 +34,18 @@ export function seriesRow(id: SeriesRowId, run: ChartRun, frame: ChartFrame): Ch
   const lines = limited.length > 0 ? limited : all
   const axis = axisOf([...lines.flatMap(({ values }) => values), ...limits.map(({ value }) => value)])
   const indexesIn = (span: Span): number[] =>
-    intervals.flatMap((interval, i) => (overlaps(interval, span) ? i : []))
+    [...intervals.keys()].filter((i) => overlaps(intervals[i]!, span))
   const shown = indexesIn(frame.span)
   const plotted = lines.map(({ id: line, values }): PlotLine => {
     const style = lineStyles[line]
-    const points = shown.flatMap((i) => {
-      const [{ fromUs, untilUs }, y = null] = [intervals[i]!, values[i]]
-      return (style.mark === 'dots' ? [(fromUs + untilUs) / 2] : [fromUs, untilUs]).map((x) => ({ x, y }))
-    })
+    // A long run has thousands of windows, for which `flatMap` is slow.
+    const points: PlotPoint[] = []
+    for (const i of shown) {
+      const { fromUs, untilUs } = intervals[i]!
+      const y = values[i] ?? null
+      if (style.mark === 'dots') points.push({ x: (fromUs + untilUs) / 2, y })
+      else points.push({ x: fromUs, y }, { x: untilUs, y })
+    }
     return { style, points }
   })
   const inset = limitHeight * limits.length
