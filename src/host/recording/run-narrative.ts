@@ -10,12 +10,21 @@ import type { RunFile } from './run-file.ts'
 
 export type NarratedRecord = Omit<CheckedRun, 'eventCount'>
 
+/** A longer history would take too much memory for as long as its file is open. */
+const keptOperationsMax = 50_000
+
+export function historyOfFile({ derived, operationEvents }: RunFile): readonly HistoryOperation[] {
+  const history = derived?.history ?? historyOf(operationEvents)
+  if (derived !== undefined && history.length <= keptOperationsMax) derived.history = history
+  return history
+}
+
 export function checkedRunOf(file: RunFile): NarratedRecord {
-  const { record, majorEvents, operationEvents } = file
+  const { record, majorEvents } = file
   return {
     record,
     summaryEvents: summaryEvents(protocolInfoOf(record.experiment), majorEvents),
-    history: historyOf(operationEvents),
+    history: historyOfFile(file),
   }
 }
 

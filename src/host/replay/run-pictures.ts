@@ -25,7 +25,7 @@ import type { ViewedRun } from './cluster-viewer.ts'
 import { replayedMoments } from './replayed-moments.ts'
 
 /** The replay stops after this many events, which take about a second. Later pictures show only roles. */
-const replayedEventsMax = 300_000
+export const replayedEventsMax = 300_000
 /** This many more moments than needed are replayed, in case two of them give the same drawing. */
 const sparesMax = 2
 
@@ -40,7 +40,7 @@ export interface TakenPicture {
 /** The pictures of the moments that the file holds, or else of the most telling ones. */
 export function picturesOfRun(file: RunFile): Picture[] {
   const chosen = heldPictures(file)
-  return chosen.length > 0 ? chosen : automaticPictures(file, defaultCount, checkedRunOf(file))
+  return chosen.length > 0 ? chosen : automaticPictures(file, defaultCount, () => checkedRunOf(file))
 }
 
 /** The pictures of the moments that an author has stored in the run's file. */
@@ -64,8 +64,15 @@ function picturesAt(file: ViewedRun, measures: Measures, moments: readonly Chose
   return chosenPictures(picturedRun(file, measures), moments, replayedMoments(file, wanted, Infinity))
 }
 
-/** The most telling pictures, up to `count`. `checked` is the run's record with its checks. */
-export function automaticPictures(file: RunFile, count: number, checked: NarratedRecord): Picture[] {
+/** The most telling pictures, up to `count`. `checked` gives the run's record with its checks. */
+export function automaticPictures(file: RunFile, count: number, checked: () => NarratedRecord): Picture[] {
+  const pick = (): Picture[] => pickPictures(file, count, checked())
+  return (
+    file.derived?.pictures.getOrInsertComputed(`${count} ${file.record.measures.deadlineMs}`, pick) ?? pick()
+  )
+}
+
+function pickPictures(file: RunFile, count: number, checked: NarratedRecord): Picture[] {
   const run = picturedRun(file, file.record.measures)
   const bestFirst = pictureCandidates(run, periodsOfRun(checked), narrativeOfRun(checked))
   const candidates = bestFirst.slice(0, count + sparesMax)

@@ -14,6 +14,7 @@ import ReadFailure from '../kit/ReadFailure.vue'
 import { useOfferedCopy } from '../stores/library/offered-copy.ts'
 import AddToLabDialog from '../panels/labs/AddToLabDialog.vue'
 import SolvingBar from '../panels/labs/SolvingBar.vue'
+import { useReports } from '../stores/actions/use-reports.ts'
 import { useConnection } from '../stores/host/connection.ts'
 import { useFailedReads } from '../stores/host/failed-reads.ts'
 import type { StorageProblem } from '../../contract/streams.ts'
@@ -34,7 +35,7 @@ import { usePresets } from '../stores/library/presets.ts'
 import { useRuns } from '../stores/library/runs.ts'
 import { useSession } from '../stores/run/session/session.ts'
 import { useSettings } from '../stores/ui/settings.ts'
-import { loadWorkbench, screens } from './navigation/screens.ts'
+import { loadReportEditor, loadWorkbench, screens } from './navigation/screens.ts'
 import { useQuery } from '../stores/host/use-query.ts'
 
 const TeacherCopyDialog = defineAsyncComponent(() => import('../panels/labs/TeacherCopyDialog.vue'))
@@ -77,6 +78,9 @@ useEventListener(
     once: true,
   },
 )
+
+// The editor loads while the host makes the report.
+useReports().$onAction(({ name }) => name === 'openOn' && void loadReportEditor().catch(() => undefined))
 
 const unsubscribers = [
   runs.listen(),

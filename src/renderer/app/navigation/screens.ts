@@ -31,6 +31,7 @@ export interface Screen {
 }
 
 export const loadWorkbench = (): Promise<Component> => import('../../screens/workbench/WorkbenchView.vue')
+export const loadReportEditor = (): Promise<Component> => import('../../screens/reports/ReportEditor.vue')
 
 /** Most labs show a cluster, which is so loaded beside the screen and not after it. */
 export function loadLab(): Promise<Component> {
@@ -66,7 +67,7 @@ export const screens: Readonly<Record<ScreenId, Screen>> = {
     help: 'reports',
   },
   report: {
-    component: lazyComponent(() => import('../../screens/reports/ReportEditor.vue')),
+    component: lazyComponent(loadReportEditor),
     parent: 'reports',
     hasProps: true,
     hasLink: true,
