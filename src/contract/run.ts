@@ -173,6 +173,10 @@ export interface RunCauses {
 /** The maximum exploration depth, in events. Deeper searches have too many states. */
 export const eventsAheadMax = 30
 
+/** What the user may open next from a saved run, and what takes a replay of it. */
+export const preparedViews = ['cluster', 'continuation'] as const
+export type PreparedView = (typeof preparedViews)[number]
+
 /** The result of exploring the possible events after a point in time. */
 export interface ExploreResult {
   /** The number of distinct cluster states visited. `depth` is the number of events explored ahead. */

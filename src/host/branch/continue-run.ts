@@ -101,20 +101,26 @@ function wholeMoment(run: WrittenRun, { atUs, seq }: RunMoment): RunMoment {
     : { atUs: next.timeUs, seq }
 }
 
-/** The run as it goes on on the workbench: live if it can, without an end, and without the user's later moves. */
+/** The experiment as it goes on on the workbench: live if it can, without an end, and without the user's later moves. */
+export function continuedExperiment(
+  { record }: WrittenRun,
+  moment: RunMoment,
+  chosen?: DriverKind,
+): Experiment {
+  const experiment = withoutLaterMoves(plannedExperiment(record), record.moveRows, moment)
+  const driver = chosen ?? sandboxDriver(experiment)
+  return replayableExperiment({ experiment: withoutEnd({ ...withoutLivenessMonitor(experiment), driver }) })
+}
+
+/** The run as it goes on on the workbench, with its `continuedExperiment`. */
 export async function continuedSandbox(
   file: WrittenRun,
   wanted: RunMoment | null,
   options: ReplayOptions & { readonly driver?: DriverKind } = {},
 ): Promise<ContinuedRun> {
   const moment = continuableMoment(file, wanted)
-  const rows = file.record.moveRows
-  const experiment = withoutLaterMoves(plannedExperiment(file.record), rows, moment)
-  const { driver = sandboxDriver(experiment) } = options
-  const sandbox = replayableExperiment({
-    experiment: withoutEnd({ ...withoutLivenessMonitor(experiment), driver }),
-  })
-  const run = await continuedRun(file, moment, moment.atUs, sandbox, options, rowsUpTo(rows, moment))
+  const sandbox = continuedExperiment(file, moment, options.driver)
+  const run = await continuedRun(file, moment, moment.atUs, sandbox, options)
   // A checkpoint has the nodes that are added later too.
   const inherited = sandbox.nodes === file.record.experiment.nodes ? (options.states?.all ?? []) : []
   const { about, givenName } = file.record

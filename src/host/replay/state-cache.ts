@@ -12,7 +12,7 @@ import type { SignedCache } from '../../platform/signed-cache.ts'
 import type { Extra } from '../recording/run-content.ts'
 import { writeExtras, type RunFile } from '../recording/run-file.ts'
 import { thinned, type Checkpoint } from './checkpoints.ts'
-import type { MeasuresCheckpoint } from './kept-measures.ts'
+import type { MeasuredPrefix, MeasuresCheckpoint } from './kept-measures.ts'
 
 /**
  * The labels of the two kinds of extras, each with the version of its format. Increment that number when the format
@@ -77,6 +77,11 @@ export class StateCache {
     const bytes = fileSize(this.#path)
     this.#write(kinds.replay, thinned(states, savedFractionMax.replay * bytes))
     this.#write(kinds.measures, thinned(measures, savedFractionMax.measures * bytes))
+  }
+
+  putMeasures(prefix: MeasuredPrefix): void {
+    const state = packValue(prefix)
+    if (state !== null) this.#write(kinds.measures, [{ seq: prefix.seq, atUs: prefix.timeUs, state }])
   }
 
   flush(): void {

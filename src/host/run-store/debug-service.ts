@@ -11,11 +11,14 @@ import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { divergenceOf } from '../../core/replay/divergence.ts'
 import type { Replayer } from '../../core/replay/replayer.ts'
 import type { ReplayedNode } from '../../core/replay/replayed-node.ts'
+import type { TraceEvent } from '../../core/trace/event.ts'
 import { openRunFile } from '../recording/run-file.ts'
 import { CodeStates } from '../replay/code-states.ts'
 import { continuableMoment } from '../branch/continue-run.ts'
 import { checkCopyable } from '../branch/copied-code-state.ts'
+import { PrefixMeter } from '../branch/prefix-meter.ts'
 import { StateCache } from '../replay/state-cache.ts'
+import type { MeasuredPrefix } from '../replay/kept-measures.ts'
 import { runCauses } from '../replay/run-causes.ts'
 import { replayRunTo } from '../replay/run-snapshot.ts'
 import { WaitReader } from '../replay/wait-reader.ts'
@@ -46,11 +49,23 @@ interface OpenRun extends DebuggedRun {
   waits?: WaitReader
 }
 
+/** A replay to the end of a run, for which nobody has asked yet. A request for another run ends it. */
+interface Preparation {
+  readonly path: string
+  /** A request for this time or a later one waits for it, and one for an earlier time ends it. */
+  fromUs: number
+  hasBegun: boolean
+}
+
+/** A longer run takes many seconds to replay, which is too much to spend on a guess. */
+const preparedEventsMax = 500_000
+
 /** Answers requests one at a time, and reuses the replayer while the user moves through a run. */
 export class DebugService {
   readonly #openRun: (path: string) => DebuggedRun
   #opened: OpenRun | null = null
   #queue: Promise<unknown> = Promise.resolve()
+  readonly #preparations = new Set<Preparation>()
 
   constructor(openRun: (path: string) => DebuggedRun) {
     this.#openRun = openRun
@@ -62,7 +77,7 @@ export class DebugService {
   }
 
   snapshotAt(path: string, timeUs: number, seq?: number): Promise<RunSnapshot> {
-    return this.#enqueue(path, async (opened) => {
+    return this.#enqueue(path, timeUs, async (opened) => {
       const replayer = await replayTo(opened, timeUs, seq)
       return {
         atUs: timeUs,
@@ -77,7 +92,7 @@ export class DebugService {
 
   /** The contents of the nodes' disks at a time. The trace has every write, so this also works where the replay diverges. */
   disksAt(path: string, timeUs: number, query: DiskQuery, seq?: number): Promise<DiskTable> {
-    return this.#enqueue(path, async (opened) => {
+    return this.#enqueue(path, timeUs, async (opened) => {
       const { protocol, presentNodes, diskActivity, accounts } = await replayTo(opened, timeUs, seq)
       const disks = presentNodes.map(([node, replayed]) => ({
         node,
@@ -90,7 +105,7 @@ export class DebugService {
 
   /** Why the run cannot continue on the workbench from that moment, or else from its end; null if it can. */
   refusalAt(path: string, wanted: RunMoment | null): Promise<CatalogueText | null> {
-    return this.#enqueue(path, async (opened) => {
+    return this.#enqueue(path, wanted?.atUs ?? Infinity, async (opened) => {
       try {
         const run = opened.written()
         const { atUs, seq } = continuableMoment(run, wanted)
@@ -106,25 +121,47 @@ export class DebugService {
   }
 
   transcript(path: string, query: TranscriptQuery): Promise<Transcript> {
-    const { hidesFaults = false } = query
-    return this.#enqueue(path, async (opened) => {
-      const { written, recent = written, states, controller } = opened
-      if (opened.transcript?.hidesFaults !== hidesFaults)
-        opened.transcript = new TranscriptReader({ states, signal: controller.signal }, hidesFaults)
-      return opened.transcript.read(recent(), query)
+    return this.#enqueue(path, query.timeUs, (opened) => readTranscript(opened, query))
+  }
+
+  /** Replays what the cluster's view of a saved run's end will need. A request for an earlier time ends the work. */
+  prepareCluster(path: string): Promise<void> {
+    return this.#prepare(path, Infinity, async (opened, preparation) => {
+      const run = opened.written()
+      if (run.trace.length > preparedEventsMax) return
+      // The view first asks whether the run can continue, which is a little before its end.
+      const { atUs } = continuableMoment(run, null)
+      preparation.fromUs = atUs
+      await replayTo(opened, atUs)
+      await readTranscript(opened, { timeUs: run.record.durationUs ?? atUs, onlyMoves: false })
+    })
+  }
+
+  /** Stores checkpoints up to a saved run's last moment. With `keep`, the same replay also measures the run. */
+  prepareContinuation(path: string, keep?: (prefix: MeasuredPrefix) => void): Promise<void> {
+    return this.#prepare(path, 0, async (opened) => {
+      const run = opened.written()
+      const moment = continuableMoment(run, null)
+      const meter = keep && new PrefixMeter(run, moment)
+      await replayTo(opened, moment.atUs, moment.seq, meter?.observe)
+      if (meter !== undefined) keep?.(await meter.finish(opened.controller.signal))
     })
   }
 
   waits(path: string, query: WaitQuery): Promise<readonly WaitingRequest[]> {
-    return this.#readWaits(path, (reader, run) => reader.read(run, query))
+    return this.#readWaits(path, query, (reader, run) => reader.read(run, query))
   }
 
   doubt(path: string, query: DoubtQuery): Promise<WaitChain> {
-    return this.#readWaits(path, (reader, run) => reader.readDoubt(run, query))
+    return this.#readWaits(path, query, (reader, run) => reader.readDoubt(run, query))
   }
 
-  #readWaits<T>(path: string, read: (reader: WaitReader, run: WrittenRun) => Promise<T>): Promise<T> {
-    return this.#enqueue(path, (opened) => {
+  #readWaits<T>(
+    path: string,
+    { timeUs }: WaitQuery,
+    read: (reader: WaitReader, run: WrittenRun) => Promise<T>,
+  ): Promise<T> {
+    return this.#enqueue(path, timeUs, (opened) => {
       const { written, recent = written, states, controller } = opened
       opened.waits ??= new WaitReader(states, controller.signal)
       return read(opened.waits, recent())
@@ -132,7 +169,7 @@ export class DebugService {
   }
 
   causes(path: string, seq: number): Promise<RunCauses> {
-    return this.#enqueue(path, ({ written, states, controller }) =>
+    return this.#enqueue(path, 0, ({ written, states, controller }) =>
       runCauses(written(), seq, { states, signal: controller.signal }),
     )
   }
@@ -144,8 +181,9 @@ export class DebugService {
     this.#opened = null
   }
 
-  /** Requests are serialized, because they share the replayer. */
-  #enqueue<T>(path: string, work: (opened: OpenRun) => Promise<T>): Promise<T> {
+  /** Requests are serialized, because they share the replayer. `atUs` is the time that one is about, or 0 if that is unknown. */
+  #enqueue<T>(path: string, atUs: number, work: (opened: OpenRun) => Promise<T>): Promise<T> {
+    this.#makeWayFor(path, atUs)
     const pending = this.#queue.then(async () => {
       const opened = this.#open(path)
       // Work whose file was closed meanwhile may also fail, as when it has waited for the sandbox to load.
@@ -155,6 +193,29 @@ export class DebugService {
     })
     this.#queue = pending.catch(() => undefined)
     return pending
+  }
+
+  #prepare(
+    path: string,
+    fromUs: number,
+    work: (opened: OpenRun, own: Preparation) => Promise<void>,
+  ): Promise<void> {
+    const own: Preparation = { path, fromUs, hasBegun: false }
+    const prepared = this.#enqueue(path, Infinity, async (opened) => {
+      if (!this.#preparations.has(own)) return
+      own.hasBegun = true
+      await work(opened, own).finally(() => this.#preparations.delete(own))
+    })
+    this.#preparations.add(own)
+    return prepared
+  }
+
+  #makeWayFor(path: string, atUs: number): void {
+    for (const preparation of this.#preparations) {
+      if (preparation.path === path && atUs >= preparation.fromUs) continue
+      this.#preparations.delete(preparation)
+      if (preparation.hasBegun) this.close()
+    }
   }
 
   #open(path: string): OpenRun {
@@ -180,7 +241,20 @@ export function fileDebugService(dataFolder: string): DebugService {
   })
 }
 
-async function replayTo(opened: OpenRun, timeUs: number, untilSeq?: number): Promise<Replayer> {
+function readTranscript(opened: OpenRun, query: TranscriptQuery): Promise<Transcript> {
+  const { written, recent = written, states, controller } = opened
+  const { hidesFaults = false } = query
+  if (opened.transcript?.hidesFaults !== hidesFaults)
+    opened.transcript = new TranscriptReader({ states, signal: controller.signal }, hidesFaults)
+  return opened.transcript.read(recent(), query)
+}
+
+async function replayTo(
+  opened: OpenRun,
+  timeUs: number,
+  untilSeq?: number,
+  onEvent?: (event: TraceEvent) => void,
+): Promise<Replayer> {
   const { written, states, replayer: from, controller, codeStates } = opened
   opened.atUs = timeUs
   const watchedFromUs = (): number => opened.atUs - reasonsKeptUs
@@ -189,6 +263,7 @@ async function replayTo(opened: OpenRun, timeUs: number, untilSeq?: number): Pro
     states,
     from,
     untilSeq,
+    onEvent,
     watchedFromUs,
     signal: controller.signal,
     ...(observer && { observer }),

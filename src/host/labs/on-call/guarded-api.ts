@@ -56,6 +56,7 @@ function hiddenRunApi(api: Api, symptoms: Symptoms): Partial<Api> {
     'runs.waits': async () => [],
     'runs.doubt': async () => [],
     'runs.refusal': async () => textFor('run.attempt.onlyActions'),
+    'runs.prepare': async () => undefined,
     'runs.rename': api['runs.rename'],
     'runs.save': api['runs.save'],
   }

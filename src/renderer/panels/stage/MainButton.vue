@@ -19,14 +19,13 @@ const control = useRunControl()
 const { anew, onward } = useStartActions()
 const settings = useSettings()
 
-// To answer this, the host replays the run and stores checkpoints, so Continue then has little left to do. A browser
-// stores none, and looking at a run must not execute a user's code.
+// The host replays the run and stores checkpoints, so Continue then has little left to do. A browser stores none.
 useQuery(
-  'runs.refusal',
+  'runs.prepare',
   () => {
     const { runId, experiment } = workbench
-    const isWorthIt = wasSandbox(experiment) && experiment.code === undefined && !settings.isWebEdition
-    return onward.value !== null && isWorthIt ? [runId!, null] : null
+    const isWorthIt = wasSandbox(experiment) && !settings.isWebEdition
+    return onward.value !== null && isWorthIt ? [runId!, 'continuation'] : null
   },
   { isLong: true },
 )

@@ -35,6 +35,8 @@ import { useSelection } from '../../stores/run/selection.ts'
 import { useDeadlines } from '../../stores/library/deadlines.ts'
 import { verdictState } from '../../kit/verdict-state.ts'
 import { useQuery } from '../../stores/host/use-query.ts'
+import { useSettings } from '../../stores/ui/settings.ts'
+import { apiClient } from '../../api/api-client.ts'
 import ReadFailure from '../../kit/ReadFailure.vue'
 import { wasSandbox } from '../../../core/workload/workload.ts'
 import { ownRequestsIn } from '../../../core/model/intervention.ts'
@@ -46,6 +48,7 @@ const stage = useStageView()
 const seek = usePlayhead()
 const selection = useSelection()
 const deadlines = useDeadlines()
+const settings = useSettings()
 const isDone = computed(() => workbench.phase === 'done')
 const savedId = computed(() => (isDone.value ? workbench.runId : null))
 /** The violation of the selected check, or else of the one that decides the run. */
@@ -135,6 +138,24 @@ const isLoading = computed(
     runPeriods.pending.value ||
     (wantsSequence.value && sequence.pending.value),
 )
+// The Cluster is prepared while the user reads. A sandbox has checkpoints, which leave little to replay.
+useQuery(
+  prepareCluster,
+  () => {
+    const isWorthIt = settings.isDesktopApp && !isLoading.value && !wasSandbox(workbench.experiment)
+    return isWorthIt && savedId.value !== null ? [savedId.value] : null
+  },
+  { isLong: true },
+)
+
+async function prepareCluster(id: string): Promise<void> {
+  await Promise.all([
+    apiClient().request('runs.prepare', id, 'cluster'),
+    import('../cluster/ClusterTab.vue'),
+    import('../on-disk/OnDisk.vue'),
+  ])
+}
+
 /** The chart's height depends only on the page's, so that nothing moves when the pictures arrive. */
 const chartShare = 0.56
 /** In a low window it ends with the page, and the pictures follow below. */
