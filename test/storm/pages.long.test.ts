@@ -14,6 +14,8 @@ import { pageOf } from './statements/sandbox-page.ts'
 const [first = 0, count = breadth(1, 2_000)] = process.env.FAULTLINE_SANDBOXES?.split(':').map(Number) ?? []
 
 const foundSeeds = [
+  // Service is back for a moment between two outages.
+  86,
   // After an outage, one key is unserved until the end.
   153,
   // The clients wait for their writes, and then the reads lose their nodes too.
@@ -22,6 +24,8 @@ const foundSeeds = [
   591,
   // A request is in flight when the traffic goes off, and succeeds on time.
   879,
+  // A node restarts, so that some keys could be served again, but every client waits for another.
+  989,
   // A request is in flight when the primary crashes, and succeeds on time.
   1_225,
   // The longer of two outages has no room for its label.

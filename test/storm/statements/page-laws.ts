@@ -71,17 +71,34 @@ function stated({ sentences }: Page, ...keys: string[]): CatalogueText['values']
 /** A stated time has two decimals. */
 const slackUs = 5_000
 
-/** The periods in which the answer says that no request succeeded: of those for `keys`, or of all if that is null. */
-function statedPeriods(page: Page): (Period & { keys: string[] | null })[] {
+type StatedPeriod = Period & { keys: string[] | null }
+
+/** The periods in which the answer says that no request succeeded, but for so many moments: of those for `keys`, or of all if that is null. */
+function wholePeriods(page: Page): (StatedPeriod & { momentCount: number })[] {
   return stated(page, 'service.unserved.all', 'service.unserved.keys').flatMap(({ when, subjects }) =>
     itemsOf(when).map((time) => {
-      const { from, until } = (time as CatalogueText).values
+      const { period = time, count = 0 } = (time as CatalogueText).values
+      const { from, until } = (period as CatalogueText).values
       return {
         keys: subjects === undefined ? null : namesIn(subjects),
         fromUs: usOf(from),
         untilUs: usOf(until),
+        momentCount: Number(count),
       }
     }),
+  )
+}
+
+function outagesIn({ fromUs, untilUs }: Period, { outages }: Page): Period[] {
+  return outages.filter((outage) =>
+    overlaps(outage, { fromUs: fromUs + slackUs, untilUs: untilUs - slackUs }),
+  )
+}
+
+/** The same without the moments. */
+function statedPeriods(page: Page): StatedPeriod[] {
+  return wholePeriods(page).flatMap((span) =>
+    span.momentCount === 0 ? span : outagesIn(span, page).map((outage) => ({ ...outage, keys: span.keys })),
   )
 }
 
@@ -160,7 +177,16 @@ export const laws = {
         .successesIn({ fromUs: fromUs + slackUs, untilUs: untilUs - slackUs })
         .every((request) => keys !== null && !request.keys.some((key) => keys.includes(key))),
     ),
-  'a zero of the curve that an outage ends in goes on only after a success, or if no request has suffered'(
+  'a period is made of outages, with as many moments between them as it excepts, of at most 0.1 s each': (
+    page,
+  ) =>
+    wholePeriods(page).every(({ fromUs, untilUs, momentCount }) => {
+      const inner = { fromUs: fromUs + slackUs, untilUs: untilUs - slackUs }
+      const parts = outagesIn({ fromUs, untilUs }, page)
+      const isBrief = gapsIn(inner, parts).every((gap) => lengthUs(gap) <= 100_000)
+      return momentCount === 0 || (parts.length === momentCount + 1 && isBrief)
+    }),
+  'a zero of the curve that an outage ends in goes on only after a success, once some requests could be served, or if none has suffered'(
     page,
   ) {
     const isSuccessAt = (atUs: number): boolean =>
@@ -168,6 +194,7 @@ export const laws = {
     return page.outages.every(
       ({ fromUs, untilUs }) =>
         isSuccessAt(untilUs) ||
+        page.quorum.some((span) => span.state === 'partial' && span.fromUs === untilUs) ||
         !page.run.requestsAtEnd.some((item) => isMissed(item) && overlaps(item, { fromUs, untilUs })) ||
         !timesWith(0, page).some((zero) => zero.fromUs < untilUs && untilUs < zero.untilUs),
     )
