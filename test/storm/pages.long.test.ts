@@ -121,7 +121,7 @@ describe('a page that is made wrong breaks the law:', () => {
       saying('why.wait', { time: '0.00' }),
     'an outage contains no success of any client': () => ({ outages: [{ fromUs: 0, untilUs: 3e6 }] }),
     'no request succeeded where the answer says so': () => sayingOutage('0.50', '3.00'),
-    'a zero of the curve that an outage ends in goes on only after a success, or if no request has suffered':
+    'a zero of the curve that an outage ends in goes on only after a success, once some requests could be served, or if none has suffered':
       () => ({
         outages: [{ fromUs: 3.2e6, untilUs: 4e6 }],
       }),
