@@ -25,7 +25,7 @@ import type { ViewedRun } from './cluster-viewer.ts'
 import { replayedMoments } from './replayed-moments.ts'
 
 /** The replay stops after this many events, which take about a second. Later pictures show only roles. */
-export const replayedEventsMax = 300_000
+const replayedEventsMax = 300_000
 /** This many more moments than needed are replayed, in case two of them give the same drawing. */
 const sparesMax = 2
 
