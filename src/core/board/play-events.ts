@@ -1,6 +1,6 @@
 /** The events of a play that a goal can ask for. Those of its opening do not count. */
 import { isEventGoal, type EventGoal } from '../lab/events/event-goal.ts'
-import { matchedEvents, missOf, type Miss } from '../lab/events/event-match.ts'
+import { goalResults, isMet, missOf, type Miss } from '../lab/events/goal-results.ts'
 import { endSeqOf, HappeningFold, type Happening } from '../lab/events/happenings.ts'
 import type { GoalCondition, PuzzleRules } from '../lab/board/puzzle.ts'
 import type { Play } from './play.ts'
@@ -23,7 +23,7 @@ export function happeningsInPlay(play: Play, countsUndelivered = false): Happeni
 
 export function hasHappened(goal: EventGoal, play: Play<PuzzleRules>): boolean {
   const { goals, happenings } = askedOf(play)
-  return Boolean(matchedEvents(goals, happenings, isAccepted)[goals.findIndex((one) => one === goal)])
+  return isMet(goalResults(goals, happenings, isAccepted)[goals.findIndex((one) => one === goal)])
 }
 
 /** For a goal that has not happened. */

@@ -13,8 +13,9 @@ function expectedWith(system: string, clients: number): string {
 test.each(Object.keys(expectedOutcomes))(
   'The ready faults do to %s what theory says, with 3, 6 and 12 clients',
   (system) => {
-    expect(
-      clientCounts.map((clients) => outcomesOf(system, clients, system.endsWith('phase-commit') ? 10 : 5)),
-    ).toEqual(clientCounts.map((clients) => expect.stringMatching(`^${expectedWith(system, clients)}$`)))
+    for (const clients of clientCounts)
+      expect
+        .soft(outcomesOf(system, clients, system.endsWith('phase-commit') ? 10 : 5), `${clients} clients`)
+        .toMatch(new RegExp(`^${expectedWith(system, clients)}$`))
   },
 )

@@ -1,5 +1,5 @@
 /** A puzzle: time is paused, and the student decides what the network, the timers and the machines do next. */
-import type { Miss } from '../events/event-match.ts'
+import type { Miss } from '../events/goal-results.ts'
 import type { Json } from '../../base/json.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { Outcome } from '../../model/operation.ts'

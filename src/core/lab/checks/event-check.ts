@@ -3,7 +3,7 @@ import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import { secondsText } from '../../text/seconds.ts'
 import { isEventGoal, type EventGoal } from '../events/event-goal.ts'
-import { matchedEvents, missOf } from '../events/event-match.ts'
+import { goalResults, isMet, missOf } from '../events/goal-results.ts'
 import { eventText } from '../events/event-text.ts'
 import { happeningsOf, type Happening } from '../events/happenings.ts'
 import { termsOfGoal } from '../events/goal-terms.ts'
@@ -18,11 +18,11 @@ const known = new WeakMap<object, readonly Happening[]>()
 export function checkEvent(check: EventGoal, checks: readonly LabCheck[], runData: LabRunData): LabCheckItem {
   const [goals, happenings] = [checks.filter(isEventGoal) as EventGoal[], happeningsInRun(runData)]
   const index = goals.indexOf(check)
-  const found = matchedEvents(goals, happenings)[index]
+  const found = goalResults(goals, happenings)[index]
   const plain = eventText(check.event, protocolInfoOf(runData.run.experiment))
   const terms = termsOfGoal(check, goals)
   const event = terms === null ? plain : textFor('eventGoal.withTerms', { event: plain, terms })
-  if (found) {
+  if (isMet(found)) {
     const sentence = textFor('lab.check.event.yes', { event, at: secondsText(found.timeUs) })
     return { passed: true, sentence, evidence: { kind: 'moment', atUs: found.timeUs } }
   }

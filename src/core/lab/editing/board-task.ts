@@ -43,6 +43,16 @@ export function usedCount(moves: readonly string[], kind: BudgetedMove): number 
   return moves.filter((move) => move.split(' ')[0] === kind).length
 }
 
+/** To restart a running node crashes it, so a task without crashes keeps only the restarts that its solution needs. */
+export function budgetWith(
+  { budget = {}, solution = [] }: Pick<BoardStep, 'budget' | 'solution'>,
+  kind: BudgetedMove,
+  count: number,
+): Budget {
+  const restarts = kind === 'crash' && count === 0 && { restart: usedCount(solution, 'restart') || undefined }
+  return withMembers(budget, { [kind]: count || undefined, ...restarts })
+}
+
 /** The first `count` moves are made before the student begins. The budget grows if the solution needs that. */
 export function withOpening<S extends Pick<BoardStep, 'opening' | 'solution' | 'budget'>>(
   step: S,

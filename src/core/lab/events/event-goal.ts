@@ -22,7 +22,7 @@ export type EventPattern =
   | { readonly kind: 'decision'; readonly decision: 'commit' | 'abort'; readonly node?: Party }
   /** A node removes entries from its log, because the leader has others. */
   | { readonly kind: 'overwrite'; readonly node?: Party }
-  /** An election with several candidates is followed by another, and has no winner. */
+  /** An election begins, and none of the several candidates of an earlier term can win that one. */
   | { readonly kind: 'split' }
   /** Only on a board. `fields` has some of the message's. A refusal has the `rule` of the protocol that it follows from. */
   | {

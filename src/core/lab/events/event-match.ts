@@ -106,31 +106,6 @@ export function matchedEvents<G extends EventGoal>(
   return best.found
 }
 
-/** Why a goal has no event: it did not happen at all, or which of the conditions on it was not kept. */
-export type Miss = 'no' | 'moment' | 'otherNode' | 'ended' | 'often' | 'early'
-
-/** For the goal at `index`, for which `matchedEvents` finds nothing. */
-export function missOf<G extends EventGoal>(
-  goals: readonly G[],
-  index: number,
-  happenings: readonly Happening[],
-  accepts: (goal: G, happening: Happening) => boolean = () => true,
-): Miss {
-  const goal = goals[index]!
-  const happens = (event: EventPattern): boolean =>
-    happenings.some((one) => matches(event, one) && accepts(goal, one))
-  if (!happens(goal.event)) {
-    const { after: _, ...anytime } = { after: '', ...goal.event }
-    return happens(anytime) ? 'moment' : 'no'
-  }
-  const eased: readonly [Miss, readonly G[]][] = [
-    ['otherNode', goals.with(index, { ...goal, letters: {}, nodes: {} })],
-    ['ended', goals.map((one) => ({ ...one, lastsFor: 0 }))],
-    ['often', goals.map((one) => ({ ...one, countMax: Infinity }))],
-  ]
-  return eased.find(([, some]) => matchedEvents(some, happenings, accepts)[index])?.[0] ?? 'early'
-}
-
 const always: Limit = { place: 0, seq: 0, answerSeq: 0 }
 const never: Limit = { place: Infinity, seq: Infinity, answerSeq: Infinity }
 

@@ -76,7 +76,7 @@ export class HappeningFold {
     this.#listsSendings = listsSendings
     this.#parties = new NodeParties(experiment)
     this.#moments.moments = keyMomentsOf(protocolInfoOf(experiment))
-    this.#elections = new SplitElections(this.#moments.moments)
+    this.#elections = new SplitElections(this.#moments.moments, experiment.nodes)
   }
 
   /** In the order of the trace. */

@@ -1,9 +1,9 @@
 /** Exercises whose events alone can be reached without doing the exercise. */
 import { describe, expect, test } from 'vitest'
-import { movesOf } from '../../../../src/core/board/play.ts'
+import { movesOf, Play } from '../../../../src/core/board/play.ts'
 import { puzzleView } from '../../../../src/core/board/puzzle-result.ts'
 import { evaluateChecks } from '../../../../src/core/lab/checks/evaluate.ts'
-import type { BoardStep } from '../../../../src/core/lab/editing/board-task.ts'
+import { budgetWith, type BoardStep } from '../../../../src/core/lab/editing/board-task.ts'
 import { limitsIn } from '../../../../src/core/lab/editing/event-choice.ts'
 import { isEventGoal } from '../../../../src/core/lab/events/event-goal.ts'
 import type { Fault } from '../../../../src/core/model/fault.ts'
@@ -38,7 +38,7 @@ describe('a fault', () => {
       [...elect('n1'), 'restart n2', 'crash n3', ...writing],
     ]
     expect([missesOf(step, ...brief), missesOf(step, ...again)]).toEqual([
-      [true, 'ended'],
+      ['ended', true],
       [true, true],
     ])
     expect(missesOf(step, ...elect('n1'), ...writing, 'crash n2')).toEqual([true, 'early'])
@@ -74,7 +74,7 @@ describe('a fault', () => {
         1,
       )
       return evaluateChecks(step.checks, tried, null, step.experiment)
-        .items[1]!.sentence.key.split('.')
+        .items[0]!.sentence.key.split('.')
         .at(-1)
     })
     expect([works, ...sentences]).toEqual([true, 'yes', 'yes', 'ended'])
@@ -99,9 +99,11 @@ test('a split vote is no election that one of its two candidates wins', async ()
     ['crash n3', ...two, 'deliver all', ...elect('n2')],
     [...two, 'deliver all', ...elect('n2')],
     [...two, ...late],
+    [...two, ...elect('n1')],
+    ['fire n3 election', ...two, ...elect('n1')],
     ['isolate n1', all[0]!, 'reconnect n1', ...elect('n1')],
   ]
-  expect(plays.map((moves) => wins(step, ...moves))).toEqual([true, false, false, false])
+  expect(plays.map((moves) => wins(step, ...moves))).toEqual([true, false, false, false, true, false])
 })
 
 test('a vote that is refused for a stale log is none that was already given', async () => {
@@ -147,6 +149,17 @@ test('a value that only one acceptor has accepted is not one that all have', asy
   expect([wins(step, ...promised, ...adopting), wins(ticked, ...byTwo), missesOf(step, ...byTwo)]).toEqual([
     true,
     true,
-    [true, 'often'],
+    ['often', true],
   ])
+})
+
+test('a task without crashes has no restart of a running node either, unless its solution has one', () => {
+  const canRestart = (moves: string[], crashCount: number): boolean => {
+    const made = fromBoard('raft.three', [...moves, ...elect('n1')])
+    return (
+      new Play(puzzleOf({ ...made, budget: budgetWith(made, 'crash', crashCount) })).take('restart n3') !==
+      null
+    )
+  }
+  expect([canRestart([], 0), canRestart([], 2), canRestart(['restart n2'], 0)]).toEqual([false, true, true])
 })

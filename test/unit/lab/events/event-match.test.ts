@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { prng } from '../../../../src/core/base/prng.ts'
 import type { EventGoal, EventPattern } from '../../../../src/core/lab/events/event-goal.ts'
-import { matchedEvents } from '../../../../src/core/lab/events/event-match.ts'
+import { goalResults, isMet as hasEvent } from '../../../../src/core/lab/events/goal-results.ts'
 import { shownGoals } from '../../../../src/core/lab/events/goal-terms.ts'
 import type { Happening } from '../../../../src/core/lab/events/happenings.ts'
 import { bindingLetters } from '../../../../src/core/lab/events/node-letters.ts'
@@ -64,7 +64,7 @@ function isMet(
 test('goals are met exactly if some events keep their order, their counts and the length of their faults', () => {
   const cases = Array.from({ length: 2_000 }, (_, seed) => randomCase(seed))
   const expected = cases.map(({ goals, happenings }) => isMet(goals, happenings))
-  expect(cases.map(({ goals, happenings }) => matchedEvents(goals, happenings).every(Boolean))).toEqual(
+  expect(cases.map(({ goals, happenings }) => goalResults(goals, happenings).every(hasEvent))).toEqual(
     expected,
   )
   expect(

@@ -152,16 +152,16 @@ function textOf({ step, problem }: Omit<EditedLabProblem, 'path'>): string {
               <li v-for="(problem, index) in problems" :key="index">{{ textOf(problem) }}</li>
             </ul>
           </div>
-          <FindableKeys v-if="kind === 'homework'" :lab="lab" />
-          <RevealingGoals v-if="kind === 'homework'" />
-          <MissingGuards />
-          <p class="readable">{{ t(`handout.readable.${kind}`) }}</p>
           <div v-if="warnings.length > 0" class="warnings" role="status" data-testid="shortcuts">
             <strong>{{ t('handout.shortcuts') }}</strong>
             <ul>
               <li v-for="warning in warnings" :key="warning">{{ warning }}</li>
             </ul>
           </div>
+          <FindableKeys v-if="kind === 'homework'" :lab="lab" />
+          <RevealingGoals v-if="kind === 'homework'" />
+          <MissingGuards />
+          <p class="readable">{{ t(`handout.readable.${kind}`) }}</p>
         </div>
         <p class="button-row">
           <button class="button primary" type="button" :aria-disabled="isBusy" @click="make(kind)">

@@ -10,6 +10,7 @@ import {
 } from '../../../../../core/lab/board/board.ts'
 import {
   budgetMax,
+  budgetWith,
   conditionKey,
   usedCount,
   withOpening,
@@ -17,7 +18,7 @@ import {
   type BoardStep,
   type EditedGoal,
 } from '../../../../../core/lab/editing/board-task.ts'
-import { withMembers, type EditedStep } from '../../../../../core/lab/editing/edited-lab.ts'
+import { type EditedStep } from '../../../../../core/lab/editing/edited-lab.ts'
 import { protocolInfoOf } from '../../../../../core/protocol/protocol-info-of.ts'
 import LoadingNote from '../../../../kit/LoadingNote.vue'
 import { t } from '../../../../kit/text/text.ts'
@@ -100,7 +101,7 @@ function toggleTool(tool: BoardTool): void {
 }
 
 function setBudget(kind: BudgetedMove, count: number): void {
-  setStep(task.value, { budget: withMembers(task.value.budget ?? {}, { [kind]: count || undefined }) }, kind)
+  setStep(task.value, { budget: budgetWith(task.value, kind, count) }, kind)
 }
 
 function setHint(words: string): void {
