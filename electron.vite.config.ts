@@ -107,8 +107,6 @@ export default defineConfig(({ command }) => ({
     build: {
       minify: true,
       chunkSizeWarningLimit: 3000,
-      // Serving a screen's many small sheets takes longer than parsing all of them once.
-      cssCodeSplit: false,
       rolldownOptions: {
         checks,
         input: resolve('src/renderer/index.html'),
