@@ -173,7 +173,7 @@ export interface RunCauses {
 /** The maximum exploration depth, in events. Deeper searches have too many states. */
 export const eventsAheadMax = 30
 
-/** What the user may open next from a saved run, and what takes a replay of it. */
+/** The views of a saved run that need a replay, and can be prepared. */
 export const preparedViews = ['cluster', 'continuation'] as const
 export type PreparedView = (typeof preparedViews)[number]
 
