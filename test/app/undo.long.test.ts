@@ -65,24 +65,27 @@ test('Undo takes back the moves of one pause in turn, and another move continues
   await expect(user.node('n3')).toHaveAttribute('data-look', 'candidate')
 })
 
-test('A request that is sent while the cluster is restored reaches the restored cluster', async ({
-  app,
-  host,
-}) => {
-  const { user, leader, send, heading } = await pausedRaft(app)
-  await user.chooseFromNodeMenu('n4', 'faults.crash')
-  await expect(user.crashedNodes).toHaveCount(1)
-  await user.button('editor.undo').click()
-  await expect(user.crashedNodes).toHaveCount(0)
-  app.hold(({ channel }) => channel === 'runs.branch')
-  await user.chooseFromNodeMenu(leader === 'n1' ? 'n2' : 'n1', 'faults.crash')
-  await app.until(() => expect(app.held).toHaveLength(1))
-  await send('write x 7', leader)
-  await app.release()
-  await expect(heading).toContainText('write x 7')
-  const { nodes } = (await host.request('session.get'))!
-  expect(nodes.filter(({ up }) => !up)).toHaveLength(1)
-})
+test.for(['response', 'frames'])(
+  'A request that is sent while the cluster is restored reaches the restored cluster, with its %s first',
+  async (first, { app, host }) => {
+    const { user, leader, send, heading } = await pausedRaft(app)
+    await user.chooseFromNodeMenu('n4', 'faults.crash')
+    await expect(user.crashedNodes).toHaveCount(1)
+    await user.button('editor.undo').click()
+    await expect(user.crashedNodes).toHaveCount(0)
+    app.hold(({ channel }) => channel === 'runs.branch')
+    if (first === 'response') app.holdFrames()
+    await user.chooseFromNodeMenu(leader === 'n1' ? 'n2' : 'n1', 'faults.crash')
+    await app.until(() => expect(app.held).toHaveLength(1))
+    await send('write x 7', leader)
+    if (first === 'response') app.held[0]!.release()
+    await app.pass(500)
+    await app.release()
+    await expect(heading).toContainText('write x 7')
+    const { nodes } = (await host.request('session.get'))!
+    expect(nodes.filter(({ up }) => !up)).toHaveLength(1)
+  },
+)
 
 test('Looking back pauses a sandbox, Play replays up to now, and Home continues it from before Finish', async ({
   app,

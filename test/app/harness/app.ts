@@ -104,8 +104,14 @@ export class App extends Locator {
     this.#holds = which
   }
 
-  /** Stops holding, and lets the held responses arrive. */
+  /** From now on, holds the frames of all streams. */
+  holdFrames(): void {
+    this.#connection.holdsFrames = true
+  }
+
+  /** Stops holding, and lets the held responses and frames arrive. */
   async release(): Promise<void> {
+    this.#connection.holdsFrames = false
     this.hold(() => false)
     for (const call of this.held) call.release()
     await this.settle()

@@ -23,6 +23,8 @@ interface PendingCall extends Call {
 export class Connection {
   /** Every call so far. */
   readonly calls: Call[] = []
+  /** While set, frames wait, so that responses overtake them. */
+  holdsFrames = false
   readonly #pending = new Set<PendingCall>()
   readonly #streams = new EventEmitter()
   readonly #frames: [stream: string, frame: unknown][] = []
@@ -60,10 +62,11 @@ export class Connection {
   async exchange(afterEach: () => Promise<void>): Promise<void> {
     const isHostWorking = (): boolean =>
       [...this.#pending].some(({ deliver }) => deliver === null) ||
-      (!this.isWaiting && this.#host.isStreaming)
-    while (this.#frames.length === 0 && isHostWorking())
+      (!this.isWaiting && !this.holdsFrames && this.#host.isStreaming)
+    while ((this.holdsFrames || this.#frames.length === 0) && isHostWorking())
       await new Promise<void>((resolve) => (this.#wake = resolve))
-    for (const [stream, frame] of this.#frames.splice(0)) this.#streams.emit(stream, frame)
+    if (!this.holdsFrames)
+      for (const [stream, frame] of this.#frames.splice(0)) this.#streams.emit(stream, frame)
     for (const call of [...this.#pending].filter(({ isHeld, deliver }) => !isHeld && deliver !== null)) {
       this.#pending.delete(call)
       call.deliver!()

@@ -138,7 +138,7 @@ function closeHelp(): void {
 async function send(): Promise<void> {
   const reading = readRequest(text.value, context.value)
   // A refusal would vanish as soon as the cluster is restored, and leave the request unsent.
-  if (session.isContinuing) await until(() => session.isContinuing).toBe(false)
+  if (session.isRestoring) await until(() => session.isRestoring).toBe(false)
   const client = selection.client ?? (workbench.protocol?.external === undefined ? null : idleClient())
   problem.value =
     disabledReason.value ??

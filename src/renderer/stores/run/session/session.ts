@@ -74,6 +74,12 @@ export const useSession = defineStore('session', () => {
   /** While the host continues a run, that run stays as it is shown, and the frames wait here. */
   const heldFrames = shallowRef<SessionFrame[] | null>(null)
   const isContinuing = computed(() => heldFrames.value !== null)
+  /** The response to a continuation can overtake its frames, so the page may know the run but not yet its nodes. */
+  const isRestoring = computed(() => {
+    if (isContinuing.value) return true
+    if (!isActive.value || state.value!.parent === undefined) return false
+    return state.value!.phase === 'starting' || nodes.value.length === 0
+  })
   const acceptsFaults = computed(() => isUnderway(state.value) && !isChanging.value && !isContinuing.value)
   /** The latest run that was saved to make way for something else, as it was before that. */
   const displaced = shallowRef<SessionState | null>(null)
@@ -382,6 +388,7 @@ export const useSession = defineStore('session', () => {
     finishAndWait,
     isChanging,
     isContinuing,
+    isRestoring,
     continueRun,
     savedId,
     displaced,
