@@ -28,27 +28,23 @@ function mechanismsByDeadline({ recording }: Trial) {
     if (!why.hasMechanism || why.state === 'nothing') return []
     if (service.harm === null) return []
     const { period } = explainedPeriod({ ...recording, measures }, service.harm, endUs)
-    return { deadlineMs, rule: why.rule, worst: measures.worst, period: period.number }
+    return { deadlineMs, rule: why.rule, harm: service.harm, period: period.number }
   })
 }
 
 /**
- * A longer deadline may forgive the worst period, and both answers then speak of another. As long as they speak of the
- * same, the same rule must state its mechanism.
+ * A longer deadline may forgive the harm that "Why?" explains, and both answers then speak of another. As long as
+ * they speak of the same, the same rule must state its mechanism.
  */
 export function checkDeadlines(trial: Trial): FalseStatement[] {
   const [own, ...others] = mechanismsByDeadline(trial)
   return others.flatMap((other) => {
-    const [a, b] = [own!.worst, other.worst]
-    const isSameHarm = a && b && 2 * coveredUs(a, [b]) >= Math.max(lengthUs(a), lengthUs(b))
+    const [a, b] = [own!.harm, other.harm]
+    const isSameHarm = 2 * coveredUs(a, [b]) >= Math.max(lengthUs(a), lengthUs(b))
     // The harm can last through several moves, and "Why?" describes the period between two of them.
     const isSamePeriod = isSameHarm && other.period === own!.period
     // The deadline decides which preemptions fall into a disruption.
     const isSame = other.rule === own!.rule || [own!.rule, other.rule].includes('preemptions')
-    // A longer deadline may forgive a stranded client's waits, and leave only the failover.
-    const saysLess = own!.rule === 'stranded-clients' && other.rule === 'failover'
-    return isSamePeriod && !isSame && !saysLess
-      ? { kind: 'a deadline changes the mechanism', detail: [own, other] }
-      : []
+    return isSamePeriod && !isSame ? { kind: 'a deadline changes the mechanism', detail: [own, other] } : []
   })
 }
