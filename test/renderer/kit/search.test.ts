@@ -56,6 +56,8 @@ test.each([
   ['a Chinese sentence is split into words', '为什么ＲＡＦＴ需要选举', ['Raft 的日志', '选举在Raft中'], '1'],
   ['the form of a question counts for nothing', 'what is a quorum', ['What is a leader?', 'quorum'], '1'],
   ['a query of such words alone matches nothing', 'what is it', ['quorum', 'What is it'], undefined],
+  ['so does one that the dictionary joins', '这个到底是为什么呢', ['到底是 100 还是 90'], undefined],
+  ['a term that begins with such a word matches', '到底是不一致吗', ['到底是', '不一致'], '1'],
   ['the pieces of a contraction match nothing', "what’s 1 doesn't", ['s t 1 doesn'], undefined],
   ['a lone Chinese character matches nothing', '式 和 也', ['分布式和也'], undefined],
   ['a Chinese word of one character matches', '锁 式', ['分布式', '加锁'], '1'],

@@ -87,12 +87,19 @@ export function unfinishedWordOf(query: string): { readonly term: string; readon
 function chineseWordsOf(run: string): QueryWord[] {
   const segments = Array.from(segmenter.segment(run), ({ segment }) => segment)
   return segments.flatMap((segment, i): QueryWord[] => {
-    if (stopWords.has(segment)) return []
+    if (isChineseStopWord(segment)) return []
     const words = isSubject(segment) ? [{ terms: segment.length === 1 ? [segment] : pairsOf(segment) }] : []
     const next = segments[i + 1]
-    if (next === undefined || stopWords.has(next) || (segment.length > 1 && next.length > 1)) return words
+    if (next === undefined || isChineseStopWord(next) || (segment.length > 1 && next.length > 1)) return words
     return [...words, { terms: [segment.at(-1)! + next[0]!], isGuessed: true }]
   })
+}
+
+/** The dictionary joins some stop words into one, such as 到底 and 是. Two single characters may well be a term. */
+function isChineseStopWord(word: string): boolean {
+  const joinsTwo = (_: string, i: number): boolean =>
+    stopWords.has(word.slice(0, i)) && stopWords.has(word.slice(i))
+  return stopWords.has(word) || (word.length > 2 && Array.from(word).some(joinsTwo))
 }
 
 function withSynonyms(text: string): string {
