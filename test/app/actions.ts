@@ -64,6 +64,14 @@ const link = (name: string, asked: Asked): Action =>
 const labPath = (id: string): string => `${id === 'graded' ? 'test/inputs' : 'resources/labs'}/${id}/lab.json`
 const labTitle = (id: string): string => (JSON.parse(readFileSync(labPath(id), 'utf8')) as Lab).title.en
 
+/** The course is folded once a teacher's lab has been opened. */
+async function reachCoreLab(user: User): Promise<Gesture> {
+  await user.open('app.labs')
+  await user.app.pass(200)
+  await user.unfold('core-path')
+  return user.app.locator('[data-lab=leader-dies]')
+}
+
 function historyStep(name: string, step: 'goBack' | 'goForward'): Action {
   return {
     name,
@@ -145,7 +153,7 @@ export async function prepareActions(host: TestHost): Promise<Action[]> {
   }
 
   return [
-    action('a lab', inList('app.labs', '[data-lab=leader-dies]', ''), { lab: 'leader-dies' }),
+    action('a lab', reachCoreLab, { lab: 'leader-dies' }),
     link('a link to a lab', { lab: 'two-proposers' }),
     action('a lab file', drop({ 'lab.json': readFileSync(labPath('graded')) }), { lab: 'graded' }),
     action('a lab of my own', inList('app.labs', '[data-testid=my-labs] .list-button', ''), {

@@ -81,7 +81,7 @@ export class User {
 
   /** Opens a fold, unless it is open. */
   async unfold(
-    id: 'details' | `${'all' | 'system' | 'node' | 'client' | 'network' | 'simulate'}-settings`,
+    id: 'details' | 'core-path' | `${'all' | 'system' | 'node' | 'client' | 'network' | 'simulate'}-settings`,
   ): Promise<void> {
     const summary = this.app.locator(`summary[data-testid=${id}], [data-testid=${id}] summary`).first()
     if (!(await this.app.until(() => summary.element().closest('details')!.open))) await summary.click()
