@@ -50,6 +50,30 @@ test('A question about a play shows its board as the student left it', async ({ 
   await expect(user.topology).toHaveCount(0)
 })
 
+test('An unsolved puzzle offers the submission if it is the last step, and only then', async ({ app }) => {
+  const puzzle = (id: string) => ({
+    kind: 'puzzle',
+    id,
+    title: text,
+    text,
+    why: text,
+    experiment: { protocol: 'raft', nodes: 3 },
+    budget: { crash: 1 },
+    goal: [{ kind: 'event', event: { kind: 'fault', fault: 'crash' }, label: text }],
+    solution: ['crash n2'],
+  })
+  const user = await open(app, puzzle('first'), puzzle('last'))
+  await expect(app.getByTestId('puzzle')).toHaveAttribute('data-won', 'false')
+  await expect(user.button('labs.forTeacher')).toHaveCount(0)
+  await app.locator('[data-move="crash n2"]').click()
+  await expect(app.getByTestId('puzzle')).toHaveAttribute('data-won', 'true')
+  await user.button('labs.next').click()
+  await user.button('labs.forTeacher').click()
+  await user.field('labs.yourName').fill('Ada')
+  await user.button('labs.saveSubmission').click()
+  expect(JSON.parse((await app.download()).content.toString())).toMatchObject({ student: 'Ada' })
+})
+
 test('Both submit forms show the name that is typed in one, and a lab that draws from it takes it', async ({
   app,
 }) => {

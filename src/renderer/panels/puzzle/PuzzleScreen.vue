@@ -335,6 +335,10 @@ useQuery(source.load, () => [], {
         </button>
       </section>
 
+      <section v-if="!isExplained && view.namedMove === undefined && $slots.unfinished">
+        <p class="buttons"><slot name="unfinished" /></p>
+      </section>
+
       <BoardTerms
         v-if="!replay && !view.isWon"
         :rules="view.step"

@@ -1,8 +1,10 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import { versionOf } from '../../../../contract/merged-texts.ts'
 import type { Lab } from '../../../../core/lab/lab.ts'
 import type { PuzzleStep, PuzzleView } from '../../../../core/lab/board/puzzle.ts'
 import { apiClient as host } from '../../../api/api-client.ts'
+import PopoverButton from '../../../kit/PopoverButton.vue'
 import { t } from '../../../kit/text/text.ts'
 import PuzzleScreen, { type PuzzleSource } from '../../../panels/puzzle/PuzzleScreen.vue'
 import { useOpenRun } from '../../../stores/actions/use-open-run.ts'
@@ -16,6 +18,7 @@ const index = defineModel<number>({ required: true })
 const labs = useLabs()
 const notices = useNotices()
 const openRun = useOpenRun()
+const isLast = computed(() => index.value === lab.steps.length - 1)
 
 /** The move is drawn without waiting for the progress. */
 function noteProgress(view: PuzzleView): PuzzleView {
@@ -44,14 +47,21 @@ async function openAsRun(): Promise<void> {
 
 <template>
   <div class="stack">
-    <PuzzleScreen v-slot="{ isWon }" class="fill" :source="source" is-graded>
-      <button v-if="index < lab.steps.length - 1" class="button primary" type="button" @click="index++">
-        {{ t('labs.next') }}
-      </button>
-      <button v-if="isWon" class="button" type="button" @click="notices.attempt(openAsRun)">
-        {{ t('board.openRun') }}
-      </button>
-      <LabSubmitForm v-if="index === lab.steps.length - 1" :lab="lab" />
+    <PuzzleScreen class="fill" :source="source" is-graded>
+      <template #default="{ isWon }">
+        <button v-if="!isLast" class="button primary" type="button" @click="index++">
+          {{ t('labs.next') }}
+        </button>
+        <button v-if="isWon" class="button" type="button" @click="notices.attempt(openAsRun)">
+          {{ t('board.openRun') }}
+        </button>
+        <LabSubmitForm v-if="isLast" :lab="lab" />
+      </template>
+      <template v-if="isLast" #unfinished>
+        <PopoverButton :text="t('labs.forTeacher')" :width="414">
+          <LabSubmitForm :lab="lab" />
+        </PopoverButton>
+      </template>
     </PuzzleScreen>
   </div>
 </template>
