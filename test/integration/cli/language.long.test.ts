@@ -207,6 +207,7 @@ function idsIn(value: unknown, key = ''): string[] {
 /** The text without its code blocks, markup, commands, version, milliseconds and quoted messages, such as `Ack entry={term:1}`. */
 function proseOf(output: string): string {
   return output
+    .replace(/data:image\/svg\+xml,(\S*)/g, (_, picture: string) => decodeURIComponent(picture))
     .replace(/^```[^]*?^```|<(style|script|pre)\b[^]*?<\/\1>|<[^>]*>|&\w+;/gm, ' ')
     .replace(/\bfaultline(:| [ -~]*)|\bFaultline \d/g, ' ')
     .replace(/\d ms\b|\b[A-Z]\w+(?= \w+=)|\w+:[\w{]+/g, ' ')
