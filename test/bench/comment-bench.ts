@@ -6,12 +6,14 @@ import { handOver } from '../desktop/ordinary-user.ts'
 import { t } from '../e2e/screen-text.ts'
 import { writeClass } from '../unit/grading/marked-class.ts'
 import { untilRest } from './click-cost.ts'
-import type { Figure } from './figure.ts'
+import { quantile, sortAscending, type Figure } from './figure.ts'
 import { withWindow, type Started } from './fresh-window.ts'
 import { requestIn } from './late-clicks.ts'
 import { ratioInTurns } from './ratio-in-turns.ts'
 
 const [letters, pauseMs] = [' timer fired first, and on which node?', 200]
+/** V8 collects the graders' heaps once they are idle, which can double the cost of one round. */
+const roundCount = 3
 
 export async function commentBench(report: (figure: Figure) => void): Promise<void> {
   report({
@@ -27,9 +29,13 @@ function letterSeconds(studentCount: number): Promise<number> {
     () => rootFolder,
     async (app) => {
       await beginComment(app, studentCount)
-      const before = await untilRest(app)
-      await app.page.keyboard.type(letters, { delay: pauseMs })
-      return ((await untilRest(app)) - before) / letters.length
+      const costs: number[] = []
+      for (let round = 0; round < roundCount; round++) {
+        const before = await untilRest(app)
+        await app.page.keyboard.type(letters, { delay: pauseMs })
+        costs.push(((await untilRest(app)) - before) / letters.length)
+      }
+      return quantile(sortAscending(costs), 0.5)
     },
   )
 }
