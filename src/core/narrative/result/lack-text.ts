@@ -65,7 +65,7 @@ export function lackFact({ lack, chain, atUs }: Situation, run: RecordedRun): Fa
   return { text: textFor('why.lack.degraded', values), rule: 'wait', cause }
 }
 
-function isDuring(spans: readonly Span[] | undefined, atUs: number): boolean {
+export function isDuring(spans: readonly Span[] | undefined, atUs: number): boolean {
   return spans?.some(({ fromUs, untilUs }) => fromUs <= atUs && atUs < untilUs) === true
 }
 

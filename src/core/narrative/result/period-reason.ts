@@ -11,7 +11,7 @@ import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { inSeconds } from '../../text/seconds.ts'
 import { moveGroups, type MoveGroup, type RunWithMoves } from '../period-moves.ts'
 import { chainText } from '../wait-text.ts'
-import { lackFact, isStopped, type Fact, type RecordedRun, type Situation } from './lack-text.ts'
+import { isDuring, isStopped, lackFact, type Fact, type RecordedRun, type Situation } from './lack-text.ts'
 import { leaderFact } from './leader-text.ts'
 import type { StatedWait } from './result.ts'
 
@@ -65,35 +65,39 @@ export function periodReason(
     measures.deadlineMs < (measures.lostTime?.deadlineMs ?? 0) &&
     timeByReason(requestParts(measures), span)[0]?.reason === 'unknown'
   const examples = isMostlyUnsampled ? [] : examplesIn(span, measures)
-  const situations = measures.lostTime && examples.length > 0 ? examples : disruptedIn(span, run)
+  // The deadline may have changed since the run was sampled. What the cluster lacked in an outage does not depend on it.
+  const felt = examples.filter((one) => isLate(one, measures) || isDuring(measures.outages, one.atUs))
+  const late = felt.filter((one) => isLate(one, measures))
+  const situations = measures.lostTime && felt.length > 0 ? felt : disruptedIn(span, run)
   const lack = situations[0] && lackFact(situations[0], run)
-  return { fact: lack ?? leaderFact(period, situations, run), wait: firstWait(examples) }
+  return { fact: lack ?? leaderFact(period, situations, run), wait: firstWait(late) }
 }
 
 export function waitSentence({ text, atUs }: StatedWait): CatalogueText {
   return textFor('why.wait', { text, time: inSeconds(atUs, 2) })
 }
 
-/** The sampled waits of the span's late or failed requests, the longest first. A run of 0.9.0 has stored only one. */
+function isLate({ client, atUs }: Pick<Example, 'client' | 'atUs'>, { series }: Measures): boolean {
+  const { misses } = series.requests
+  return misses?.some((one) => one.client === client && one.fromUs <= atUs && atUs <= one.untilUs) ?? true
+}
+
+/** The span's sampled waits, the longest first. A run of 0.9.0 has stored only one. */
 function examplesIn(span: Span, measures: Measures): Example[] {
-  const { lostTime, largestWait, series, processorWaitMs = 0 } = measures
-  // The deadline may have changed since the run was sampled.
-  const isLateAt = ({ client, atUs }: Pick<Example, 'client' | 'atUs'>): boolean =>
-    series.requests.misses?.some(
-      (one) => one.client === client && one.fromUs <= atUs && atUs <= one.untilUs,
-    ) ?? true
+  const { lostTime, largestWait, processorWaitMs = 0 } = measures
   // A node that waits for a CPU looks slow, and so do its disk and its links.
   const isDoubtful = ({ chain }: Situation): boolean =>
     processorWaitMs > 0 &&
     chain !== null &&
     blockedSources(chain).some(({ obstacle }) => slowObstacles.includes(obstacle))
   const counts = (one: Omit<Example, 'seq' | 'share'>): boolean =>
-    span.fromUs <= one.atUs && one.atUs < span.untilUs && isLateAt(one) && !isDoubtful(one)
+    span.fromUs <= one.atUs && one.atUs < span.untilUs && !isDoubtful(one)
   if (lostTime === undefined) return largestWait && counts(largestWait) ? [largestWait] : []
   const examples = lostTime.examples.filter(counts)
+  const lateUs = totalClientUs(examples.filter((one) => isLate(one, measures)))
   return examples
     .toSorted((a, b) => b.clientUs - a.clientUs)
-    .map((one) => ({ ...one, seq: one.seq ?? null, share: one.clientUs / totalClientUs(examples) }))
+    .map((one) => ({ ...one, seq: one.seq ?? null, share: one.clientUs / lateUs }))
 }
 
 /**
