@@ -14,8 +14,10 @@ const mechanisms: Record<string, RegExp> = {
   'add-before-remove': /^why\.lack\.quorum\(quorum=majority [^;]*nodes=\[n3 n4\] count=2 state=down/,
   'arbiter-down':
     /why\.together\(.*name\.crash\([^)]*n1 role=\S*view-service.*name\.crash\([^)]*n2 role=\S*role\.backup.*obstacle\.down\([^)]*nodes=\[n1 n2\]/,
-  'breaker-outlasts-coordinator': /why\.chain\.client\.stays\([^)]*to=n1\)/,
-  'breaker-stays-open': /why\.chain\.client\.stays\([^)]*to=n2\)/,
+  // The answer says how a harm began, and not that a breaker has kept it going.
+  'breaker-outlasts-coordinator':
+    /^why\.lack\.node\(role=coordinator count=1 nodes=n1 state=down\); why\.one\(/,
+  'breaker-stays-open': /^why\.lack\.node\(role=owner count=1 nodes=n2 state=down\); why\.one\(/,
   'coordinator-gone': /^why\.lack\.inDoubt\([^;]*role=coordinator\) node=n1 was=down\) count=1\)/,
   'deferred-fsync': /^figure\.rows\.unsynced\.why/,
   'duelling-proposers':
