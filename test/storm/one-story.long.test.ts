@@ -72,7 +72,11 @@ test.each(seeds)('seed %i', async (seed) => {
     ).toEqual([])
   }
 
-  expect(isTime(statedLoss(service.lead), 1000 * (measures.lostMs ?? 0)), answerNotation(service)).toBe(true)
+  // If only requests with the traffic off suffered, the answer counts those and states no time.
+  if (service.lead.key !== 'service.byHand')
+    expect(isTime(statedLoss(service.lead), 1000 * (measures.lostMs ?? 0)), answerNotation(service)).toBe(
+      true,
+    )
 
   for (const { fault, text } of why.effects) {
     if (!text.key.startsWith('why.effect.time')) continue

@@ -33,9 +33,9 @@ const experimentOf = (seed: number): Experiment =>
   seed % 4 === 3 ? randomSandbox(seed) : randomExperiment(seed)
 
 /** The messages that give the length of one outage. */
-const outageKeys = ['steps.outage.begins', 'steps.noSuccess.whole']
-/** Only a page has these. In the terminal, the end of a cell's line and the next cell's word could read like one. */
-const pageOutageKeys = ['page.outage', 'page.noSuccess']
+const outageKeys = ['steps.outage.begins', 'steps.noSuccess.whole', 'page.outage', 'page.noSuccess']
+/** Where the terminal wraps a cell, a count of the next cell could read like its time. */
+const withUnit = { time: String.raw`\d+(?:\.\d+)?\sm?s\b` }
 
 type Curve = readonly { readonly fromUs: number; readonly value: number | null }[]
 
@@ -162,11 +162,9 @@ describe.each(seeds)('the account of seed %i', (seed) => {
     )
     const views = viewsOf(recording, 'en')
     const lengths = outages.map((span) => printedUs((lengthUs(span) / 1e6).toFixed(1)))
-    const printed = [
-      ...[text, views.terminal, views.markdown, views.html].flatMap((view) => printedIn(view, outageKeys)),
-      ...printedIn(views.html, pageOutageKeys),
-    ]
-    for (const { time } of printed) expect(lengths).toContain(printedUs(time!))
+    for (const view of [text, views.terminal, views.markdown, views.html])
+      for (const { time } of printedIn(view, outageKeys, withUnit))
+        expect(lengths).toContain(printedUs(time!))
     const [percent] = metricsIn(views.markdown, 'availability')
     expect(Math.abs(percent! - 100 * availability)).toBeLessThan(0.101)
     const column = seriesColumns(series).find(({ key }) => key === 'availability')!.values!
