@@ -153,7 +153,7 @@ export function useRunControl(): RunControl {
 
   async function resumeWhenContinued(): Promise<void> {
     const before = session.state?.runId
-    await until(() => session.isRestoring).toBe(false)
+    await until(() => session.isContinuing).toBe(false)
     // A refusal has its own notice.
     if (session.state?.runId !== before && !workbench.isPast)
       await notices.attempt(() => continuing.move(session.resume))
