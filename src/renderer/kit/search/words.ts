@@ -95,7 +95,7 @@ function chineseWordsOf(run: string): QueryWord[] {
   })
 }
 
-/** The dictionary joins some stop words into one, such as 到底 and 是. Two single characters may well be a term. */
+/** The dictionary joins some stop words into one. Two single characters may well be a term. */
 function isChineseStopWord(word: string): boolean {
   const joinsTwo = (_: string, i: number): boolean =>
     stopWords.has(word.slice(0, i)) && stopWords.has(word.slice(i))
