@@ -45,8 +45,6 @@ export interface ReplayOptions {
     readonly fromUs: number
     readonly observe: (event: TraceEvent, replayer: Replayer) => void
   }
-  /** Receives each event that is replayed. Unlike an `observer`, it does not make the replay start earlier. */
-  readonly onEvent?: ((event: TraceEvent) => void) | undefined
   /** If given, the nodes keep their timers, and their reasons from that time on. */
   readonly watchedFromUs?: () => number
   /** Whether to continue past the first difference, using only the recorded events for nodes that have diverged. */
@@ -78,7 +76,6 @@ export async function replayUntil(
     from = null,
     untilSeq = Infinity,
     observer,
-    onEvent,
     watchedFromUs = keepsCut ? () => Infinity : undefined,
     toleratesDivergence = false,
     onProgress,
@@ -111,7 +108,6 @@ export async function replayUntil(
       )
         break
       replayer.observe(event)
-      onEvent?.(event)
       if (observer !== undefined && event.timeUs >= observer.fromUs) observer.observe(event, replayer)
       if (event.seq % interval === 0) states?.put(replayer.saved)
       if (event.seq % yieldEvery !== 0) continue

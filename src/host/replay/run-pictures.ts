@@ -25,7 +25,7 @@ import type { ViewedRun } from './cluster-viewer.ts'
 import { replayedMoments } from './replayed-moments.ts'
 
 /** The replay stops after this many events, which take about a second. Later pictures show only roles. */
-const replayedEventsMax = 300_000
+export const picturedEventsMax = 300_000
 /** This many more moments than needed are replayed, in case two of them give the same drawing. */
 const sparesMax = 2
 
@@ -77,7 +77,7 @@ function pickPictures(file: RunFile, count: number, checked: NarratedRecord): Pi
   const bestFirst = pictureCandidates(run, periodsOfRun(checked), narrativeOfRun(checked))
   const candidates = bestFirst.slice(0, count + sparesMax)
   const wanted = candidates.map((candidate) => ({ ...candidate, atUs: candidate.eventUs }))
-  return picturesOf(run, candidates, replayedMoments(file, wanted, replayedEventsMax), count)
+  return picturesOf(run, candidates, replayedMoments(file, wanted, picturedEventsMax), count)
 }
 
 function picturedRun({ record: { experiment }, majorEvents }: ViewedRun, measures: Measures): PicturedRun {

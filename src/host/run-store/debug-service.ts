@@ -11,14 +11,12 @@ import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { divergenceOf } from '../../core/replay/divergence.ts'
 import type { Replayer } from '../../core/replay/replayer.ts'
 import type { ReplayedNode } from '../../core/replay/replayed-node.ts'
-import type { TraceEvent } from '../../core/trace/event.ts'
 import { openRunFile } from '../recording/run-file.ts'
 import { CodeStates } from '../replay/code-states.ts'
 import { continuableMoment } from '../branch/continue-run.ts'
 import { checkCopyable } from '../branch/copied-code-state.ts'
-import { PrefixMeter } from '../branch/prefix-meter.ts'
+import { measurePrefix } from '../branch/measure-prefix.ts'
 import { StateCache } from '../replay/state-cache.ts'
-import type { MeasuredPrefix } from '../replay/kept-measures.ts'
 import { runCauses } from '../replay/run-causes.ts'
 import { replayRunTo } from '../replay/run-snapshot.ts'
 import { WaitReader } from '../replay/wait-reader.ts'
@@ -33,6 +31,8 @@ interface DebuggedRun {
   /** The same, for a reader that mostly wants the latest events. */
   readonly recent?: () => WrittenRun
   readonly states: SnapshotStore
+  /** Only a saved run has one. */
+  readonly measuresStore?: Pick<StateCache, 'measures' | 'putMeasures'>
   readonly close?: () => void
 }
 
@@ -59,6 +59,8 @@ interface Preparation {
 
 /** A longer run takes many seconds to replay, which is too much to spend on a guess. */
 const preparedEventsMax = 500_000
+/** A continuation measures a shorter run by itself, without a wait that shows. */
+const measuredEventsMin = 20_000
 
 /** Answers requests one at a time, and reuses the replayer while the user moves through a run. */
 export class DebugService {
@@ -137,14 +139,20 @@ export class DebugService {
     })
   }
 
-  /** Stores checkpoints up to a saved run's last moment. With `keep`, the same replay also measures the run. */
-  prepareContinuation(path: string, keep?: (prefix: MeasuredPrefix) => void): Promise<void> {
+  /** Stores checkpoints up to a saved run's last moment. */
+  prepareCheckpoints(path: string): Promise<void> {
     return this.#prepare(path, 0, async (opened) => {
-      const run = opened.written()
-      const moment = continuableMoment(run, null)
-      const meter = keep && new PrefixMeter(run, moment)
-      await replayTo(opened, moment.atUs, moment.seq, meter?.observe)
-      if (meter !== undefined) keep?.(await meter.finish(opened.controller.signal))
+      const { atUs, seq } = continuableMoment(opened.written(), null)
+      await replayTo(opened, atUs, seq)
+    })
+  }
+
+  /** Stores the measures of a saved run's last moment, unless its file has some. */
+  prepareMeasures(path: string): Promise<void> {
+    return this.#prepare(path, 0, async ({ written, measuresStore, controller }) => {
+      const run = written()
+      if (run.trace.length < measuredEventsMin || measuresStore?.measures.length !== 0) return
+      measuresStore.putMeasures(await measurePrefix(run, continuableMoment(run, null), controller.signal))
     })
   }
 
@@ -237,7 +245,8 @@ export class DebugService {
 export function fileDebugService(dataFolder: string): DebugService {
   return new DebugService((path) => {
     const file = openRunFile(path, 'trusting')
-    return { written: () => file, states: new StateCache(file, path, dataFolder), close: () => file.close() }
+    const states = new StateCache(file, path, dataFolder)
+    return { written: () => file, states, measuresStore: states, close: () => file.close() }
   })
 }
 
@@ -249,12 +258,7 @@ function readTranscript(opened: OpenRun, query: TranscriptQuery): Promise<Transc
   return opened.transcript.read(recent(), query)
 }
 
-async function replayTo(
-  opened: OpenRun,
-  timeUs: number,
-  untilSeq?: number,
-  onEvent?: (event: TraceEvent) => void,
-): Promise<Replayer> {
+async function replayTo(opened: OpenRun, timeUs: number, untilSeq?: number): Promise<Replayer> {
   const { written, states, replayer: from, controller, codeStates } = opened
   opened.atUs = timeUs
   const watchedFromUs = (): number => opened.atUs - reasonsKeptUs
@@ -263,7 +267,6 @@ async function replayTo(
     states,
     from,
     untilSeq,
-    onEvent,
     watchedFromUs,
     signal: controller.signal,
     ...(observer && { observer }),

@@ -46,7 +46,7 @@ test('Opening a run file, an experiment file or a link executes nothing', async 
   expect(library.list().map(({ id }) => id)).toEqual([record.id])
   expect(library.open(record.id).experiment).toEqual(experiment)
   library.measures(record.id, 50)
-  const files = library.pictures(record.id).flatMap(({ disks }) => disks?.files ?? [])
+  const files = (await library.pictures(record.id)).flatMap(({ disks }) => disks?.files ?? [])
   expect(files.flatMap(({ cells }) => cells.flat().map(({ text }) => formatText(text, 'en')))).toContain(
     '<b>7</b>',
   )

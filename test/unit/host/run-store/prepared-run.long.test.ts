@@ -41,6 +41,18 @@ test.for([false, true])(
   },
 )
 
+test('the pictures and the preparation of a continuation replay a sandbox once, and the pictures are the same', async () => {
+  const { id, open } = await savedSandbox(90)
+  const expected = await open().pictures(id)
+  const library = open()
+  const observe = vi.spyOn(Replayer.prototype, 'observe')
+  const [, pictures] = await Promise.all([library.prepare(id, 'continuation'), library.pictures(id)])
+  const midway = observe.mock.calls.map(([{ seq }]) => seq).filter((seq) => seq === 20_000)
+  observe.mockRestore()
+  expect(midway).toEqual([20_000])
+  expect(pictures).toEqual(expected)
+})
+
 test('a prepared cluster gives the same states and transcript, and replays only the final reads for them', async () => {
   const { id, open } = await savedSandbox(8)
   async function atEnd(library: RunLibrary): Promise<unknown[]> {
@@ -78,7 +90,7 @@ test('a request for an earlier time ends the preparation of the cluster, and one
 test('the pictures and the history that an open run keeps change no report, whatever the deadline', async () => {
   const { id, open } = await savedSandbox(8)
   const library = open()
-  library.pictures(id)
+  await library.pictures(id)
   for (const deadlineMs of [undefined, 2_000]) {
     const source = { kind: 'runs', runs: [id], ...(deadlineMs && { deadlineMs }) } as const
     const checksumIn = (one: RunLibrary): string => one.reportOnRuns([id], source).parts[0]!.checksum
