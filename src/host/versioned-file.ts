@@ -176,8 +176,7 @@ export class VersionedFile<T extends object> {
     const items = content[name] as readonly object[]
     const added = items.filter((item) => !this.#itemTexts.has(item))
     this.#validated(this.#textOf({ ...content, [name]: added }))
-    for (const item of added)
-      this.#itemTexts.set(item, `\n${JSON.stringify(item, null, 2)}`.replaceAll('\n', '\n    '))
+    for (const item of added) this.#itemTexts.set(item, itemTextOf(item))
     const list = items.length === 0 ? '[]' : `[${items.map((item) => this.#itemTexts.get(item)).join()}\n  ]`
     const member = `\n  "${name}": `
     return this.#textOf({ ...content, [name]: [] }).replace(`${member}[]`, () => member + list)
@@ -226,6 +225,14 @@ export class VersionedFile<T extends object> {
       problemAt(this.#path, textFor('version.fileFromNewerVersion', { format: this.#formatOnDisk })),
     )
   }
+}
+
+/**
+ * The item as it stands in a list of the file, indented by nesting it as deeply. Replacing its line breaks would give a
+ * string of many pieces, which V8 walks again at every write.
+ */
+function itemTextOf(item: object): string {
+  return JSON.stringify([[item]], null, 2).slice('[\n  ['.length, -'\n  ]\n]'.length)
 }
 
 /** The content is null if the format is newer. Throws if the text is invalid. */
