@@ -18,7 +18,7 @@ const requestUs = 500_000
 
 export function ofOneRequest(items: Item[], options: FocusOptions): Item[] {
   if (!followsOneRequest(options.experiment)) return items
-  const direct = withoutDetours(withoutBackground(items, options), options)
+  const direct = withoutDetours(withoutOthersReplies(withoutBackground(items, options), options), options)
   return withoutRepeatedDoubts(withoutEchoes(direct, options))
 }
 
@@ -41,6 +41,18 @@ function withoutBackground(items: Item[], { moves, waiting, followsTurns }: Focu
     return exchange.request.isOwn
       ? (exchange.invocation?.seq ?? Infinity) >= moves[0]!.seq
       : event.seq >= laterSeq
+  })
+}
+
+/**
+ * In a shared log, the copy of an entry also confirms the earlier ones, so a step of one request may reply to another. Its
+ * reasons are then about that other entry.
+ */
+function withoutOthersReplies(items: Item[], { experiment }: FocusOptions): Item[] {
+  if (hasSeparateRequests(experiment)) return items
+  return items.filter(({ kind, step: { exchange, reply, answered = [], beginsToLead, discards } }) => {
+    if (kind !== 'reasons' || reply === undefined || beginsToLead || discards) return true
+    return exchange.request === undefined || answered.includes(exchange.request.client)
   })
 }
 

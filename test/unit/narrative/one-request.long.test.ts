@@ -63,6 +63,26 @@ describe('In the sandbox of Raft,', () => {
     expect(refusedCount).toBeGreaterThan(0)
   })
 
+  test('the commit that is explained is that of the user’s entry, also if its copy first commits a background entry', async () => {
+    const sandbox = userSandbox('raft')
+    const backgroundMs = traceUntil({ ...sandbox, driver: 'simulated' }, 2_000_000).flatMap((event) =>
+      event.kind === 'invoked' && event.operation.f === 'write' && event.timeUs > 1e6
+        ? Math.round(event.timeUs / 1000)
+        : [],
+    )
+    for (const atMs of backgroundMs.slice(0, 2).flatMap((ms) => upTo(12).map((i) => ms + 2 * i - 10))) {
+      const { sent, rows } = await afterRequest(sandbox, write, atMs)
+      const { prevIndex, entries } = has(sent, 'type', 'AppendEntries')
+        .map(({ message }) => message)
+        .find((message) => message.entries.some(({ client }) => client === 'u1'))
+      const own = prevIndex + 1 + entries.findIndex(({ client }) => client === 'u1')
+      const explained = rows
+        .filter(({ text }) => text?.key === 'reason.raft.committed')
+        .map(({ text: { values } }) => values.index - values.earlier <= own && own <= values.index)
+      expect(explained, `at ${atMs} ms`).toEqual([true])
+    }
+  })
+
   test('a refusal that a lost message has caused is listed', async () => {
     const drop = {
       kind: 'intercept',
