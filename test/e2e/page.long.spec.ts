@@ -152,7 +152,7 @@ test(
     )
     const saved = app.waitForEvent('download')
     await bench.button('storage.saveProgress').click()
-    expect(JSON.parse(readFileSync(await (await saved).path(), 'utf8'))).toEqual({ ...backup, format: 2 })
+    expect(JSON.parse(readFileSync(await (await saved).path(), 'utf8'))).toEqual({ ...backup, format: 3 })
   },
 )
 

@@ -126,7 +126,7 @@ const lessons: readonly Lesson[] = [
     name: 'read-modes',
     path: 'config.read',
     values: ['readIndex', 'lease', 'log'],
-    finds: /the median latency is .* 1\.\d ms with “Leader lease”/,
+    finds: /^With “ReadIndex” or “Through the log”, the median latency is \d\d ms .* instead of 1\.\d ms/,
     adds: /With “Leader lease”, safe data is guaranteed only if clock drift is bounded/,
   },
   {

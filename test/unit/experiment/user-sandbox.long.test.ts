@@ -73,15 +73,19 @@ class User {
     const moves = move.moves({ nodes, clientCount: earlierRequests.length, earlierRequests, gapMs })
     if (move.restarts) for (const { id } of active) this.run.heal(id)
     this.run.play(moves)
+    // The screen goes on reading too, since a second node may follow the first.
+    let told: string | null = null
     for (let waitedMs = 0; waitedMs < 4000; waitedMs += 250) {
       const { text } = textbookOutcome(
         { move, moves, atUs, earlierRequests, nodes },
         this.wait(250).events,
         nodes,
       )
-      if (text !== null) return formatText(text, 'en')
+      const latest = text && formatText(text, 'en')
+      if (latest !== null && latest === told) break
+      told = latest
     }
-    return 'no outcome'
+    return told ?? 'no outcome'
   }
 }
 

@@ -2,7 +2,8 @@ import { describe, expect, test } from 'vitest'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { userSandbox } from '../../../src/core/experiment/sandbox.ts'
 import type { Operation } from '../../../src/core/model/operation.ts'
-import type { TraceEvent } from '../../../src/core/trace/event.ts'
+import type { AppendEntries } from '../../../src/core/protocol/raft/messages.ts'
+import type { EventOf, TraceEvent } from '../../../src/core/trace/event.ts'
 import { fitting } from '../../../src/core/transcript/transcript.ts'
 import { TranscriptReader } from '../../../src/host/replay/run-transcript.ts'
 import { traceUntil, writtenRun } from './transcribed.ts'
@@ -72,10 +73,10 @@ describe('In the sandbox of Raft,', () => {
     )
     for (const atMs of backgroundMs.slice(0, 2).flatMap((ms) => upTo(12).map((i) => ms + 2 * i - 10))) {
       const { sent, rows } = await afterRequest(sandbox, write, atMs)
-      const { prevIndex, entries } = has(sent, 'type', 'AppendEntries')
-        .map(({ message }) => message)
-        .find((message) => message.entries.some(({ client }) => client === 'u1'))
-      const own = prevIndex + 1 + entries.findIndex(({ client }) => client === 'u1')
+      const [own] = has(sent, 'type', 'AppendEntries').flatMap((event) => {
+        const { prevIndex, entries } = (event as EventOf<'sent'>).message as AppendEntries
+        return entries.flatMap((entry, i) => (Reflect.get(entry, 'client') === 'u1' ? prevIndex + 1 + i : []))
+      })
       const explained = rows
         .filter(({ text }) => text?.key === 'reason.raft.committed')
         .map(({ text: { values } }) => values.index - values.earlier <= own && own <= values.index)
