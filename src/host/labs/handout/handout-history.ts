@@ -14,7 +14,8 @@ import { withDiskErrors } from '../../../platform/disk-problem.ts'
 import { labFileName } from '../../presets/shipped-labs.ts'
 import { parseJson, readTextFile } from '../../user-json.ts'
 import { labOf } from '../files/lab-file.ts'
-import type { LabJson } from './homework-file.ts'
+import type { JsonObject } from '../files/lab-migration.ts'
+import { without, type LabJson } from './homework-file.ts'
 
 /** Stores it beside the installed lab.json. A file without a history removes that of the lab which it replaces. */
 export function storeHistory(labFolder: string, history: HandoutHistory | undefined): void {
@@ -39,14 +40,25 @@ export function revisionsInHistory(labFolder: string, installed: Lab): Lab[] {
   const history = readHistory(labFolder, installed)
   if (history.length === 0) return [installed]
   const file = parseJson(readTextFile(joinPath(labFolder, labFileName), fileBytesMax.lab)) as LabJson
-  return history.toReversed().map(({ hash, steps: forms, ...version }, index) => {
+  const labWith = (forms: readonly JsonObject[]): Lab | null => {
+    if (forms.length === 0) return installed
     const steps = file.steps.map((step) => forms.find(({ id }) => id === step['id']) ?? step)
-    const parse = (): Lab =>
-      acceptingEarlierFigures(labOf({ ...file, steps }, { presets: [], folder: labFolder }))
-    // A form may need a file or a step that the lab no longer has.
-    const lab = (forms.length > 0 && unlessInvalid(parse)) || installed
+    return unlessInvalid(() =>
+      acceptingEarlierFigures(labOf({ ...file, steps }, { presets: [], folder: labFolder })),
+    )
+  }
+  return history.toReversed().map(({ hash, steps, ...version }, index) => {
+    const forms = steps.map((step) => withoutEarlierCase(step, file))
+    // A form may need a file or a task that the lab no longer has, which must not cost the others their keys.
+    const lab = labWith(forms) ?? labWith(forms.filter((form) => labWith([form]) !== null)) ?? installed
     return { ...lab, hash, version, ...(index > 0 && { earlier: { release: null } }) }
   })
+}
+
+/** A form's key was checked against its case as it was then, which the history does not hold. */
+function withoutEarlierCase(form: JsonObject, { steps }: LabJson): JsonObject {
+  const unchecked = form['kind'] === 'question' ? without(form, 'model') : form
+  return steps.some(({ id }) => id === form['about']) ? unchecked : without(unchecked, 'about')
 }
 
 function unlessInvalid<T>(read: () => T): T | null {
