@@ -4,7 +4,7 @@ import { createRequire, syncBuiltinESMExports } from 'node:module'
 import threads, { MessagePort } from 'node:worker_threads'
 import type Database from 'better-sqlite3'
 import { resolveImportsDirectly } from '../../../src/platform/node/import-resolution.ts'
-import { poolThreads, type Job } from './thread-pool.ts'
+import { poolThreads, returnThreads, type Job } from './thread-pool.ts'
 
 const pool = threads.parentPort!
 /** The resources that the end of a real thread would release. */
@@ -49,6 +49,7 @@ async function end(): Promise<void> {
   for (const one of [port, ...transferList])
     if (one instanceof MessagePort) one.removeAllListeners('message').close()
   clearTimers()
+  await returnThreads()
   pool.unref()
   await once(process, 'beforeExit')
   pool.ref()

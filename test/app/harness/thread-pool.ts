@@ -25,6 +25,7 @@ class PooledThread extends Worker {
 }
 
 const idle = new Map<string, Set<PooledThread>>()
+const borrowed = new Set<BorrowedThread>()
 
 /** From now on, `new Worker` in this thread takes from the pool, also for `moreNames`. */
 export function poolThreads(moreNames: readonly string[] = []): void {
@@ -39,18 +40,24 @@ export function poolThreads(moreNames: readonly string[] = []): void {
   syncBuiltinESMExports()
 }
 
+/** Returns this thread's own threads to its pool. The end of a real thread would end them, and tell it nothing. */
+export async function returnThreads(): Promise<void> {
+  await Promise.all([...borrowed].map((thread) => thread.abandon()))
+}
+
 /** The part of `Worker` that the host uses. */
 class BorrowedThread extends EventEmitter {
   readonly #pool: Set<PooledThread>
   readonly #thread: PooledThread
   readonly #port: MessagePort
-  readonly #exited = new Promise((resolve) => this.once('exit', resolve))
+  readonly #exited = Promise.withResolvers<void>()
   #endTimer: ReturnType<typeof setTimeout> | undefined
 
   constructor(pool: Set<PooledThread>, { workerData, transferList = [], ...options }: WorkerOptions) {
     super()
     const [thread = new PooledThread(new URL('pooled-thread.ts', import.meta.url), options)] = pool
     pool.delete(thread)
+    borrowed.add(this)
     thread.jobCount++
     thread.ref()
     thread.on('error', this.#onError).on('exit', this.#onExit).on('message', this.#onRest)
@@ -72,7 +79,11 @@ class BorrowedThread extends EventEmitter {
       this.#endTimer = setTimeout(() => this.#destroy(), endMsMax)
       this.#thread.postMessage('end')
     }
-    await this.#exited
+    await this.#exited.promise
+  }
+
+  abandon(): Promise<void> {
+    return this.removeAllListeners().terminate()
   }
 
   #destroy(): void {
@@ -94,6 +105,8 @@ class BorrowedThread extends EventEmitter {
 
   readonly #onExit = (): void => {
     clearTimeout(this.#endTimer)
+    borrowed.delete(this)
     this.emit('exit')
+    this.#exited.resolve()
   }
 }
