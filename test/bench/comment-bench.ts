@@ -20,7 +20,7 @@ export async function commentBench(report: (figure: Figure) => void): Promise<vo
     name: 'a letter of a comment with 300 students, CPU s',
     ...(await ratioInTurns([() => letterSeconds(300), () => letterSeconds(30)], 1)),
     unit: 'of one with 30',
-    limit: { is: 'below', value: 2.6 },
+    limit: { is: 'below', value: 2 },
   })
 }
 

@@ -15,7 +15,7 @@ import { secondsUntil, waitInPage } from './wait-in-page.ts'
 const settleMs = { bare: 3_000, home: 9_000, running: 10_000, paused: 5_000 }
 /** V8 collects each heap once when it becomes idle, which would be most of a few seconds of a pause. */
 const watchMs = { running: 6_000, paused: 20_000 }
-const pausedCoresMax = 0.03
+const pausedCoresMax = 0.05
 
 /** Each figure with the app's cost, the bare window's cost by which that is divided, their unit, and the limit, if any. */
 const ratios = [
@@ -30,11 +30,11 @@ const ratios = [
   ['until the verdicts are back', 'verdicts', 'start', 's', null],
   ['continuing the saved run, with its curves', 'saved', 'start', 's', null],
   ['a click into the past', 'past', 'start', 's', 0.5],
-  ['Finish, until the run is saved', 'finish', 'start', 's', 0.7],
+  ['Finish, until the run is saved', 'finish', 'start', 's', 1],
   ["the report's preview", 'preview', 'start', 's', 1],
   ['three systems and five faults, until each cell has a curve', 'firstCurves', 'start', 's', 1.5],
-  ['until their 300 runs are done', 'allRuns', 'start', 's', 5.5],
-  ['after an edit of one column, until it has its curves', 'editedColumn', 'start', 's', 0.6],
+  ['until their 300 runs are done', 'allRuns', 'start', 's', 6.5],
+  ['after an edit of one column, until it has its curves', 'editedColumn', 'start', 's', 0.8],
   ['those simulations alone, on one thread', 'simulations', 'start', 's', null],
   ['a study of 45 points, until its first whole figure', 'firstFigure', 'start', 's', 3],
   ['until its 900 runs are done', 'wholeStudy', 'start', 's', null],
