@@ -14,7 +14,7 @@ function having<const E extends v.ObjectEntries>(entries: E) {
 }
 
 /** A text that is too long for a lab is still saved, and then named as a problem. */
-const editedText = record(inAllLanguages(() => v.exactOptional(text(Number.MAX_SAFE_INTEGER))))
+export const editedText = record(inAllLanguages(() => v.exactOptional(text(Number.MAX_SAFE_INTEGER))))
 const optionalText = v.exactOptional(editedText)
 const texts = list(text(Number.MAX_SAFE_INTEGER), 100_000)
 const objects = v.exactOptional(list(having({}), 1_000))

@@ -3,7 +3,7 @@ import * as v from 'valibot'
 import type { EditChoice } from '../../core/lab/grading/corrections.ts'
 import { labStepsMax } from '../../core/model/settings/lab-limit.ts'
 import { handoutKinds, labPackageKind } from '../lab-package.ts'
-import { editedLabGuard } from './edited-lab-guard.ts'
+import { editedLabGuard, editedText } from './edited-lab-guard.ts'
 import { choice, describeValue, flag, id, list, mapOf, problem, record, text, wholeNumber } from './field.ts'
 import { isLabFileName } from './lab-guard.ts'
 
@@ -59,9 +59,20 @@ export const labVersionGuard = record({
 })
 export type LabVersion = v.InferOutput<typeof labVersionGuard>
 
-/** Oldest first. The last is the handout itself, and each other has those of its steps that differ. */
+/**
+ * Oldest first. The last is the handout itself. `order` lists the steps of a version that a student's app needs, and
+ * `steps` and `files` hold what of them differs from the handout.
+ */
 export const handoutHistoryGuard = list(
-  record({ ...versionRecord, hash: text(100, 1), steps: list(v.looseObject({ id }), labStepsMax) }),
+  record({
+    ...versionRecord,
+    hash: text(100, 1),
+    format,
+    title: editedText,
+    order: list(id, labStepsMax),
+    steps: list(v.looseObject({ id }), labStepsMax),
+    files: content.files,
+  }),
   labVersionsMax,
 )
 export type HandoutHistory = v.InferOutput<typeof handoutHistoryGuard>

@@ -2,10 +2,11 @@
 import { withLastAnswers } from '../homework.ts'
 import type { Lab, LabStep } from '../lab.ts'
 import { findHandout } from '../revision.ts'
+import { taskReadBy } from '../step-references.ts'
 import { countingForms, formIn, type EditedLabWork, type EditRule, type HandoutName } from './corrections.ts'
 import { answersInIdsOf, withIdsOf } from './option-ids.ts'
 import { isScored, pointsOf, type ScoredStep } from './score.ts'
-import { asAsked } from './step-forms.ts'
+import { asAsked, type StepForm } from './step-forms.ts'
 import type { Submission } from './submission.ts'
 
 export interface StepToGrade {
@@ -56,8 +57,8 @@ export function editedWork(
     const origin = formIn((named && findHandout(revisions, named)) ?? seen, now.id)
     return origin === undefined ? [] : [{ now, origin }]
   })
-  const steps = origins.map(({ now, origin }): StepToGrade => {
-    const { forms, rule } = countingForms(origin, work)
+  const counting = origins.map((one) => ({ ...one, ...countingForms(one.origin, work) }))
+  const steps = counting.map(({ now, origin, forms, rule }): StepToGrade => {
     const { hash, version } = origin.lab
     const asked = formIn(work.forStudent(origin.lab), now.id)!.step
     return {
@@ -73,7 +74,11 @@ export function editedWork(
   const { homework: _, ...own } = work.forStudent(seen)
   const handouts = [...new Set([seen, ...origins.map(({ origin }) => origin.lab)])]
   const images = Object.fromEntries(handouts.toReversed().flatMap((one) => Object.entries(one.images ?? {})))
-  const lab = { ...own, images, ...(current.homework && { homework: current.homework }) }
+  const lab = {
+    ...counting.flatMap(({ forms }) => forms).reduce(withTaskReadBy, own),
+    images,
+    ...(current.homework && { homework: current.homework }),
+  }
   return {
     lab: steps.reduce((all, { forms }) => withStep(all, forms[0]!), lab as Lab),
     submission: { ...submission, answers: answersInIdsOf(scored, submission.answers) },
@@ -83,6 +88,13 @@ export function editedWork(
     handouts,
     askedIn: Object.fromEntries(origins.map(({ now, origin }) => [now.id, work.forStudent(origin.lab)])),
   }
+}
+
+/** A form may read the run of a task that the student's last handout lacks. */
+function withTaskReadBy(lab: Lab, form: StepForm): Lab {
+  const id = taskReadBy(form.step)
+  const task = id === null || lab.steps.some((step) => step.id === id) ? undefined : formIn(form.lab, id)
+  return task === undefined ? lab : withTaskReadBy(withStep(lab, task.step), task)
 }
 
 /** The lab with this form of a step, which comes last if the lab lacks it. */

@@ -4,7 +4,8 @@ import { isSame } from '../editing/merged-lab.ts'
 import { testOfPrediction } from '../homework.ts'
 import type { Lab, LabStep } from '../lab.ts'
 import { criteriaOf } from '../revision.ts'
-import { isPrediction, selectedIn } from './answers.ts'
+import { taskReadBy } from '../step-references.ts'
+import { isPrediction, selectedIn, takesAnswer } from './answers.ts'
 import { inIdsOf, withIdsOf } from './option-ids.ts'
 import { isScored, type ScoredStep } from './score.ts'
 import type { Submission } from './submission.ts'
@@ -41,6 +42,8 @@ export function fits(asked: StepForm, edited: StepForm, work: Pick<Submission, '
 
 /** Whether both forms give the student the same to work on, or ask about the same. */
 export function isSameSetUp(asked: StepForm, edited: StepForm): boolean {
+  // An answer about one run says nothing about another, even if both have the same set-up.
+  if (takesAnswer(asked.step) && taskReadBy(asked.step) !== taskReadBy(edited.step)) return false
   const [subject, editedSubject] = [subjectOf(asked), subjectOf(edited)]
   if (subject && editedSubject && !isSame(setUpOf(subject), setUpOf(editedSubject))) return false
   return asked.step.kind === edited.step.kind && isSame(setUpOf(asked.step), setUpOf(edited.step))

@@ -10,7 +10,7 @@ import type { StudentTask } from '../advice/student-task.ts'
 import { mapProse, withoutFormulas } from '../display/formulas.ts'
 import { isClose, type LabAnswer } from '../grading/answers.ts'
 import { earlierReadings } from '../grading/earlier-figures/earlier-figures.ts'
-import type { EstimateStep, Lab } from '../lab.ts'
+import type { EstimateStep, Lab, LabStep } from '../lab.ts'
 import { mainFault, mainPartition, servedAgainMs, findNextLeader } from './main-fault.ts'
 import { labMeasures } from '../../measure/metric-keys.ts'
 import { noteKindsFor, quantityOf, formatQuantity, type RunQuantity } from './quantity.ts'
@@ -129,17 +129,22 @@ export function placeholdersIn(text: string): string[] {
   return [...withoutFormulas(text).matchAll(placeholderPattern)].map((match) => match[1]!)
 }
 
+export function factsNamedIn(
+  step: LabStep,
+  languages: Lab['languages'],
+): (readonly [step: string | null, fact: string])[] {
+  if (step.kind === 'estimate') return [parseFactReference(step.fact)]
+  const defaultStep = step.kind === 'explanation' ? step.about : null
+  const explanations = 'options' in step ? step.options.flatMap(({ why }) => why ?? []) : []
+  return (step.kind === 'explanation' ? [step.text] : explanations)
+    .flatMap((text) => languages.flatMap((language) => placeholdersIn(text[language])))
+    .map(parseFactReference)
+    .map(([stepId, fact]) => [stepId ?? defaultStep, fact] as const)
+}
+
 /** The facts of an experiment step's run that the lab's estimates and texts refer to. */
 export function factsUsedBy({ steps, languages }: Lab, experiment: string): string[] {
-  const used = steps.flatMap((step) => {
-    if (step.kind === 'estimate') return [parseFactReference(step.fact)]
-    const defaultStep = step.kind === 'explanation' ? step.about : null
-    const explanations = 'options' in step ? step.options.flatMap(({ why }) => why ?? []) : []
-    return (step.kind === 'explanation' ? [step.text] : explanations)
-      .flatMap((text) => languages.flatMap((language) => placeholdersIn(text[language])))
-      .map(parseFactReference)
-      .map(([stepId, fact]) => [stepId ?? defaultStep, fact] as const)
-  })
+  const used = steps.flatMap((step) => factsNamedIn(step, languages))
   return [...new Set(used.filter(([step]) => step === experiment).map(([, fact]) => fact))]
 }
 

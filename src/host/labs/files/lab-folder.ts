@@ -2,6 +2,7 @@
 import { isFolder, joinPath, pathExists, readBytes } from '#platform/files.ts'
 import { decodeText } from '../../../contract/text-file.ts'
 import { reasonOf, UserError } from '../../../contract/user-error.ts'
+import type { LabStep } from '../../../core/lab/lab.ts'
 import { problemAt, textFor } from '../../../core/text/catalogue-text.ts'
 import { readTextFile } from '../../user-json.ts'
 
@@ -12,6 +13,12 @@ export function bytesIn(folder: LabFolder, name: string): Uint8Array | undefined
   if (typeof folder !== 'string') return folder?.get(name)
   const path = joinPath(folder, name)
   return pathExists(path) && !isFolder(path) ? readBytes(path) : undefined
+}
+
+/** The names of the files that a step gives the student, other than pictures. */
+export function filesShownBy(step: LabStep): string[] {
+  if (step.kind === 'history') return [step.history.name]
+  return step.kind === 'programming' ? [step.skeleton.file] : []
 }
 
 export function readLabResource(

@@ -28,6 +28,7 @@ import { withDiskErrors } from '../../../platform/disk-problem.ts'
 import { readPresets } from '../../presets/presets.ts'
 import { isShipped, teacherLabsFolder, readLabOrNothing } from '../labs.ts'
 import { withCorrectedKeys } from './corrected-keys.ts'
+import { filesShownBy } from './lab-folder.ts'
 import { labFileName, labNamesIn } from '../../presets/shipped-labs.ts'
 
 /** Releases between which no preset has changed share one list. */
@@ -154,12 +155,10 @@ function presetsFolderOf(release: string): string {
 export function archiveTeacherLab({ id, hash, steps, images = {} }: Lab, dataFolder: string): void {
   const [from, to] = [joinPath(teacherLabsFolder(dataFolder), id), joinPath(dataFolder, folderName, hash, id)]
   if (pathExists(joinPath(to, labFileName))) return
-  const histories = steps.flatMap((step) => (step.kind === 'history' ? [step.history.name] : []))
-  const skeletons = steps.flatMap((step) => (step.kind === 'programming' ? [step.skeleton.file] : []))
   withDiskErrors(to, () => {
     makeFolder(to)
     // lab.json comes last: its presence marks a complete copy.
-    for (const name of [...histories, ...skeletons, ...Object.keys(images), labFileName])
+    for (const name of [...steps.flatMap(filesShownBy), ...Object.keys(images), labFileName])
       if (pathExists(joinPath(from, name)))
         writeAtomically(joinPath(to, name), readBytes(joinPath(from, name)))
   })

@@ -8,14 +8,18 @@ import { validateWith } from '../../../contract/guard/validate.ts'
 import { handoutHistoryName } from '../../../contract/lab-package.ts'
 import { fileBytesMax } from '../../../contract/text-file.ts'
 import { UserError } from '../../../contract/user-error.ts'
+import { isSame } from '../../../core/lab/editing/merged-lab.ts'
+import { withStep } from '../../../core/lab/grading/edited-work.ts'
 import type { Lab } from '../../../core/lab/lab.ts'
 import { acceptingEarlierFigures } from '../../../core/lab/revision.ts'
 import { withDiskErrors } from '../../../platform/disk-problem.ts'
 import { labFileName } from '../../presets/shipped-labs.ts'
 import { parseJson, readTextFile } from '../../user-json.ts'
 import { labOf } from '../files/lab-file.ts'
-import type { JsonObject } from '../files/lab-migration.ts'
+import { bytesIn } from '../files/lab-folder.ts'
 import { without, type LabJson } from './homework-file.ts'
+import { unpackedFiles } from './lab-package.ts'
+import { recordOf } from './lab-versions.ts'
 
 /** Stores it beside the installed lab.json. A file without a history removes that of the lab which it replaces. */
 export function storeHistory(labFolder: string, history: HandoutHistory | undefined): void {
@@ -40,25 +44,33 @@ export function revisionsInHistory(labFolder: string, installed: Lab): Lab[] {
   const history = readHistory(labFolder, installed)
   if (history.length === 0) return [installed]
   const file = parseJson(readTextFile(joinPath(labFolder, labFileName), fileBytesMax.lab)) as LabJson
-  const labWith = (forms: readonly JsonObject[]): Lab | null => {
-    if (forms.length === 0) return installed
-    const steps = file.steps.map((step) => forms.find(({ id }) => id === step['id']) ?? step)
-    return unlessInvalid(() =>
-      acceptingEarlierFigures(labOf({ ...file, steps }, { presets: [], folder: labFolder })),
-    )
-  }
-  return history.toReversed().map(({ hash, steps, ...version }, index) => {
-    const forms = steps.map((step) => withoutEarlierCase(step, file))
-    // A form may need a file or a task that the lab no longer has, which must not cost the others their keys.
-    const lab = labWith(forms) ?? labWith(forms.filter((form) => labWith([form]) !== null)) ?? installed
-    return { ...lab, hash, version, ...(index > 0 && { earlier: { release: null } }) }
+  return history.toReversed().map((entry, index) => {
+    const lab = unlessInvalid(() => labOfVersion(entry, installed, file, labFolder)) ?? installed
+    const { hash } = entry
+    return { ...lab, hash, version: recordOf(entry), ...(index > 0 && { earlier: { release: null } }) }
   })
 }
 
-/** A form's key was checked against its case as it was then, which the history does not hold. */
-function withoutEarlierCase(form: JsonObject, { steps }: LabJson): JsonObject {
-  const unchecked = form['kind'] === 'question' ? without(form, 'model') : form
-  return steps.some(({ id }) => id === form['about']) ? unchecked : without(unchecked, 'about')
+function labOfVersion(version: HandoutHistory[number], lab: Lab, file: LabJson, labFolder: string): Lab {
+  const { format, title, order, steps: forms, files } = version
+  const isHomework = lab.homework !== undefined
+  const isInOrder =
+    isHomework ||
+    isSame(
+      order,
+      lab.steps.map(({ id }) => id),
+    )
+  if (isInOrder && format === lab.format && forms.length + files.length === 0) return lab
+  const specs = order
+    .flatMap((id) => [...forms, ...file.steps].find((step) => step['id'] === id) ?? [])
+    // The run that a question opens is that of the step before it, which may have been left out.
+    .map((step) => (step['kind'] === 'experiment' ? step : without(step, 'shows')))
+  const own = unpackedFiles(files)
+  const folder = { get: (name: string) => own.get(name) ?? bytesIn(labFolder, name) }
+  const earlier = { format, id: lab.id, title, steps: specs, ...(isHomework && { homework: true }) }
+  const { steps } = acceptingEarlierFigures(labOf(earlier, { presets: [], folder }))
+  // The history of homework has only its tasks.
+  return isHomework ? steps.reduce(withStep, lab) : { ...lab, format, steps }
 }
 
 function unlessInvalid<T>(read: () => T): T | null {

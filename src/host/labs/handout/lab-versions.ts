@@ -36,12 +36,13 @@ import type { VersionRecord } from '../../../core/lab/grading/corrections.ts'
 import { isScored } from '../../../core/lab/grading/score.ts'
 import { taskFormat, type Lab, type LabStep } from '../../../core/lab/lab.ts'
 import { acceptingEarlierFigures } from '../../../core/lab/revision.ts'
+import { withReferences } from '../../../core/lab/step-references.ts'
 import { problemAt, textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
 import { withDiskErrors } from '../../../platform/disk-problem.ts'
 import { storedFormats } from '../../stored-formats.ts'
 import { parseJson, readTextFile } from '../../user-json.ts'
 import { labOf, parsedWithFiles } from '../files/lab-file.ts'
-import { bytesIn, type LabFolder } from '../files/lab-folder.ts'
+import { bytesIn, filesShownBy, type LabFolder } from '../files/lab-folder.ts'
 import { isImageName } from '../files/lab-images.ts'
 import { migrateLab, type JsonObject } from '../files/lab-migration.ts'
 import { keyedHomework, sealedHomework, without, type LabJson } from './homework-file.ts'
@@ -114,24 +115,31 @@ export function handoutHash(version: LabVersion, pictures: LabFolder): string {
 /** The file for students, of the last version. It has only the files that their steps show. */
 export function handoutText({ versions, folder }: Omit<TeacherCopy, 'lab'>): string {
   const version = versions.at(-1)!
-  const { file, keyed } = stagesOf(version, folder)
-  const { files } = parsedWithFiles(file, folderOf(version, folder))
-  // Homework marks no answer, and the earlier words of a question may have given its key away.
-  const carried = keyed.steps.filter(
-    (step) => isScored(step) && (version.handout === 'practice' || !takesAnswer(step)),
-  )
+  const { file } = stagesOf(version, folder)
+  const files = packedFiles(parsedWithFiles(file, folderOf(version, folder)).files)
+  const ids = new Set(file.steps.map((step) => step['id']))
+  // Homework marks no answer, and the earlier words of a question or its case may have given its key away.
+  const isCarried = (step: LabStep): boolean =>
+    ids.has(step.id) && (version.handout === 'practice' || (isScored(step) && !takesAnswer(step)))
   const history = versions.map((one) => {
-    const steps = (one === version ? file : stagesOf({ ...one, handout: version.handout }, folder).file).steps
-    const differing = steps.filter(
-      (step) => carried.some(({ id }) => id === step['id']) && !file.steps.some((now) => isSame(now, step)),
+    const then = stagesOf({ ...one, handout: version.handout }, folder)
+    const needed = withReferences(then.keyed, then.keyed.steps.filter(isCarried))
+    const order = needed.map(({ id }) => id)
+    const differing = then.file.steps.filter(
+      (step) => order.some((id) => id === step['id']) && !file.steps.some((now) => isSame(now, step)),
     )
+    const shown = needed.flatMap(filesShownBy)
     return {
       ...recordOf(one),
       hash: handoutHash(one, folder),
+      format: then.keyed.format,
+      title: one.lab.title,
+      order,
       steps: differing as HandoutHistory[number]['steps'],
+      files: one.files.filter((own) => shown.includes(own.name) && !files.some((now) => isSame(now, own))),
     }
   })
-  return labPackageText({ lab: file as unknown as LabPackage['lab'], files: packedFiles(files), history })
+  return labPackageText({ lab: file as unknown as LabPackage['lab'], files, history })
 }
 
 /** The revisions that grade a lab's submissions, the current one first. Each has the hash of its handout. */
@@ -145,14 +153,14 @@ export function gradingRevisions({ versions, folder }: Omit<TeacherCopy, 'lab'>)
   })
 }
 
-function recordOf({
+export function recordOf({
   madeAt,
   isHandedOut,
   choices,
   unchangedSince,
   replacedAt,
   formerChoices,
-}: LabVersion): VersionRecord {
+}: VersionRecord): VersionRecord {
   return {
     madeAt,
     isHandedOut,

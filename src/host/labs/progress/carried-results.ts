@@ -11,6 +11,7 @@ import { keyOf } from '../../../core/lab/grading/step-forms.ts'
 import type { Submission } from '../../../core/lab/grading/submission.ts'
 import type { Lab, LabStep } from '../../../core/lab/lab.ts'
 import { findHandout } from '../../../core/lab/revision.ts'
+import { taskReadBy } from '../../../core/lab/step-references.ts'
 import { submissionOf, workToSubmit } from '../grading/submission.ts'
 import type { LibraryThread } from '../lab-library.ts'
 import type { LabRegistry } from '../lab-registry.ts'
@@ -18,9 +19,7 @@ import type { LabProgressStore } from './lab-progress.ts'
 
 /** Whether the step's result depends on the run of another. */
 export function readsRun(step: LabStep): boolean {
-  return step.kind === 'experiment'
-    ? step.against !== null
-    : step.kind === 'observation' || step.kind === 'estimate'
+  return taskReadBy(step) !== null
 }
 
 interface StudentFiles {
@@ -40,8 +39,9 @@ export async function gradeCarriedWork(
   if (Object.keys(carried).length === 0) return
   const lab = registry.find(id)
   const revisions = registry.handoutsOf(id)
+  const formsOf = ({ id }: LabStep): LabStep[] => revisions.flatMap((one) => formIn(one, id)?.step ?? [])
   const stale = revisions[0]!.steps.filter((step) => {
-    if (!Object.hasOwn(carried, step.id) || !isWanted(step)) return false
+    if (!Object.hasOwn(carried, step.id) || !formsOf(step).some(isWanted)) return false
     const { handout, points } = carried[step.id]!
     return (
       points !== undefined ||
@@ -51,7 +51,7 @@ export async function gradeCarriedWork(
   })
   if (stale.length === 0) return
   const ids = stale.map((step) => step.id)
-  const needsRuns = stale.some((step) => step.id in work.runs || readsRun(step))
+  const needsRuns = stale.some((step) => step.id in work.runs || formsOf(step).some(readsRun))
   const programs = Object.entries(work.programs ?? {}).filter(([step]) => ids.includes(step))
   const needed = {
     ...work,

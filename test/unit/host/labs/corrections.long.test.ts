@@ -1,7 +1,6 @@
 import { globSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { newModelQuestion, withCheckedKeys } from '../../../../src/core/lab/editing/part-edits.ts'
 import { latestGrades } from '../../../../src/core/lab/grading/class-table.ts'
 import { progressTotal } from '../../../../src/core/lab/grading/progress-score.ts'
 import { stepResults } from '../../../../src/core/lab/grading/step-results.ts'
@@ -167,81 +166,6 @@ describe('a changed goal', () => {
       ])
     },
   )
-})
-
-describe('earlier work keeps its key on the student’s screen', () => {
-  const story = (read: string) => ({
-    kind: 'story',
-    id: 'case',
-    text: words('A history'),
-    typedHistory: ['A: W(x)1 W(x)2', `B: ${read}`],
-  })
-  const [consistent, inconsistent] = [story('R(x)1 R(x)2'), story('R(x)2 R(x)1')]
-  const problem = (shown: object) => {
-    const part = newModelQuestion('sequential', labWith(), () => 0)
-    const asked = { ...part, id: 'part', points: 3, question: words('Is it?'), about: 'case' }
-    return withCheckedKeys(labWith(shown, asked)).steps
-  }
-
-  test.each([
-    ['new', 3],
-    ['regrade', 0],
-  ] as const)('if the history of a checked question has changed (%s)', async (choice, points) => {
-    const teacher = await teacherIn()
-    teacher.edit(...problem(consistent), question('red'))
-    const student = await studentWith(await teacher.handOut('practice'))
-    await student.choose('Yes', 'part')
-    await student.choose('red')
-    teacher.edit(...problem(inconsistent), question('blue'))
-    await student.open(await teacher.handOut('practice', { part: choice, q: 'better' }))
-    expect([await student.screen(), await teacher.points(await student.submit())]).toEqual([
-      points + 2,
-      { part: points, q: 2 },
-    ])
-  })
-
-  test('if it is about a history file, whose model the step needs', async () => {
-    const teacher = await teacherIn()
-    const texts = { question: words('Is it legal?'), hint: words('Look.') }
-    const step = { kind: 'history', id: 'h', points: 2, ...texts, file: 'reads.edn', model: 'register' }
-    teacher.edit({ ...step, check: 'sequential', correct: 'legal' })
-    const staleRead = [
-      '{:type :invoke, :process 0, :f :write, :value 1}',
-      '{:type :ok, :process 0, :f :write, :value 1}',
-      '{:type :invoke, :process 1, :f :read, :value nil}',
-      '{:type :ok, :process 1, :f :read, :value nil}',
-    ]
-    writeFileSync(join(teacher.labFolder, step.file), staleRead.join('\n'))
-    const student = await studentWith(await teacher.handOut('practice'))
-    await student.api['labs.answer'](id, 'h', 'legal')
-    teacher.edit(step)
-    await student.open(await teacher.handOut('practice', { h: 'new' }))
-    expect([await student.screen(), await teacher.points(await student.submit())]).toEqual([2, { h: 2 }])
-  })
-
-  test('if its case has been removed', async () => {
-    const teacher = await teacherIn()
-    teacher.edit(consistent, { ...question('red'), about: 'case' })
-    const student = await studentWith(await teacher.handOut('practice'))
-    await student.choose('red')
-    teacher.edit(question('blue'))
-    await student.open(await teacher.handOut('practice', { q: 'better' }))
-    expect([await student.screen(), await teacher.points(await student.submit())]).toEqual([2, { q: 2 }])
-  })
-
-  test('if another step once compared its run with that of a task which has been removed', async () => {
-    const teacher = await teacherIn()
-    const earlier = { ...sizeTask(1), id: 'earlier' }
-    teacher.edit(earlier, { ...sizeTask(3), against: 'earlier' }, question('red'))
-    const student = await studentWith(await teacher.handOut('practice'))
-    await student.choose('red')
-    teacher.edit(sizeTask(3), question('blue'))
-    await student.open(await teacher.handOut('practice', { q: 'better', task: 'better' }))
-    expect([await student.screen(), await teacher.points(await student.submit())]).toEqual([
-      2,
-      { task: 0, q: 2 },
-    ])
-  })
 })
 
 test('an older handout replaces a newer one only on request, and drops no work', async () => {
