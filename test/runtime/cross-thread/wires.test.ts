@@ -38,17 +38,17 @@ function wiresOf(thread: number, incarnation = 1, ring = allocateRing(2 ** 16)):
 }
 
 /** Connects `wires` to a thread through a new channel, and returns the other end. */
-function connectPort(wires: Wires, thread: number): MessagePort {
+function connectPort(wires: Wires, thread: number, incarnation?: number): MessagePort {
   const { port1, port2 } = new MessageChannel()
-  wires.connect(thread, port1)
+  wires.connect({ thread, incarnation, port: port1 })
   ports.push(port1)
   return port2
 }
 
 function join(a: Wires, aThread: number, b: Wires, bThread: number): void {
   const { port1, port2 } = new MessageChannel()
-  a.connect(bThread, port1)
-  b.connect(aThread, port2)
+  a.connect({ thread: bThread, port: port1 })
+  b.connect({ thread: aThread, port: port2 })
   ports.push(port1)
 }
 
@@ -188,4 +188,23 @@ test('a message voided by an intervention is skipped, and its replacement is del
   viaSwitch.postMessage({ kind: 'messages', messages: [replacement] } satisfies InFlightMessage)
   expect(second.collect().map(({ message }) => message.type)).toEqual(['Again', 'Other'])
   expect(second.collect()).toEqual([])
+})
+
+test('messages to a node that has restarted wait for its new port, and keep their order', () => {
+  const sender = wiresOf(0)
+  const send = (type: string): void => {
+    sender.send('n1', 'n2', { type })
+    sender.flush()
+  }
+  const typesAt = (port: MessagePort) => JSON.stringify(drainPort(port)).match(/Hello\d/g) ?? []
+  const first = connectPort(sender, 1, 1)
+  send('Hello1')
+  shared.kill(1, 1)
+  shared.markUp(1, 2)
+  send('Hello2')
+  send('Hello3')
+  expect(typesAt(first)).toEqual(['Hello1'])
+  const second = connectPort(sender, 1, 2)
+  send('Hello4')
+  expect(typesAt(second)).toEqual(['Hello2', 'Hello3', 'Hello4'])
 })

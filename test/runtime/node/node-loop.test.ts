@@ -53,7 +53,7 @@ beforeEach(() => {
     isKilled: () => shared.isKilled(0, 1),
     wake: () => loop.wake(),
   })
-  wires.connect(1, nodePort)
+  wires.connect({ thread: 1, port: nodePort })
   const disk = { commit: () => commit() } as unknown as NodeDisk
   const context = {
     self: 'n1',

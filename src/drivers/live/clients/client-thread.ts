@@ -25,7 +25,7 @@ export class ClientThread {
       case 'start':
         return this.#open(command.startNs, command.wires)
       case 'connect':
-        return this.#wires?.connect(command.wire.thread, command.wire.port)
+        return this.#wires?.connect(command.wire)
       case 'refresh':
         return this.#controller?.wake()
       case 'begin':
@@ -61,7 +61,7 @@ export class ClientThread {
       isKilled: () => false,
       wake: () => this.#controller?.wake(),
     })
-    for (const { thread, port } of channels) wires.connect(thread, port)
+    for (const wire of channels) wires.connect(wire)
     const onFinished = (): void => this.#report({ kind: 'finished' })
     this.#wires = wires
     this.#controller = new ClientController({

@@ -666,9 +666,9 @@ export class ClusterControl {
       data: { ...common, ...nodeSetup },
       emit: (event) => this.#record(event),
       reportMove: (report) => this.#merger.reportMove(report),
-      join: (thread) => {
+      join: (thread, incarnation) => {
         this.#merger.openSource(source)
-        this.#mesh.join(node, thread)
+        this.#mesh.join(node, thread, incarnation)
         this.wake()
       },
       leave: () => {

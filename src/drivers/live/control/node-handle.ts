@@ -42,7 +42,7 @@ export interface NodeHandleSetup {
   /** Resolves when the run starts. The first incarnations wait for each other here. */
   readonly gate: Promise<void>
   /** Connects and starts a thread that is ready. */
-  readonly join: (thread: Thread<NodeCommand>) => void
+  readonly join: (thread: Thread<NodeCommand>, incarnation: number) => void
   /** Disconnects a thread that has exited, and returns the version of its last recorded write. */
   readonly leave: () => number
   /** Reports that an incarnation ended with an error, not by a fault. */
@@ -302,7 +302,7 @@ export class NodeHandle {
     this.#timers = Array.from(from?.timers ?? [], ([timer, dueUs]) => ({ node: this.id, timer, dueUs }))
     shared.markUp(node, incarnation)
     if (from === undefined) emit({ kind: 'started', node: this.id, incarnation, tookUs })
-    join(thread)
+    join(thread, incarnation)
   }
 
   async #checkDisk(): Promise<void> {

@@ -3,9 +3,13 @@ import { MessageChannel } from 'node:worker_threads'
 import type { Thread } from '../cross-thread/thread.ts'
 import type { ThreadCommand, Wire } from '../cross-thread/thread-message.ts'
 
+interface Member extends Pick<Wire, 'incarnation'> {
+  readonly thread: Thread<ThreadCommand>
+}
+
 /** Tracks the running threads and keeps a message channel between every pair. */
 export class ThreadMesh {
-  readonly #threads = new Map<number, Thread<ThreadCommand>>()
+  readonly #threads = new Map<number, Member>()
   /** The channels of the threads that wait for `start`. */
   readonly #waiting = new Map<number, Wire[]>()
   #startNs: bigint | null = null
@@ -14,17 +18,17 @@ export class ThreadMesh {
    * Connects a thread to every other thread. It starts immediately if `start` was already called, and otherwise waits
    * for `start`.
    */
-  join(number: number, thread: Thread<ThreadCommand>): void {
+  join(number: number, thread: Thread<ThreadCommand>, incarnation?: number): void {
     const wires: Wire[] = []
-    for (const [other, otherThread] of this.#threads) {
+    for (const [other, member] of this.#threads) {
       const { port1, port2 } = new MessageChannel()
-      wires.push({ thread: other, port: port1 })
-      const wire = { thread: number, port: port2 }
+      wires.push({ thread: other, incarnation: member.incarnation, port: port1 })
+      const wire = { thread: number, incarnation, port: port2 }
       const otherWires = this.#waiting.get(other)
-      if (otherWires === undefined) otherThread.post({ kind: 'connect', wire }, [port2])
+      if (otherWires === undefined) member.thread.post({ kind: 'connect', wire }, [port2])
       else otherWires.push(wire)
     }
-    this.#threads.set(number, thread)
+    this.#threads.set(number, { thread, incarnation })
     this.#waiting.set(number, wires)
     if (this.#startNs !== null) this.start(this.#startNs)
   }
@@ -39,7 +43,7 @@ export class ThreadMesh {
   startThread(number: number, startNs: bigint): void {
     const wires = this.#waiting.get(number)!
     this.#waiting.delete(number)
-    this.#threads.get(number)?.post(
+    this.#threads.get(number)?.thread.post(
       { kind: 'start', startNs, wires },
       wires.map(({ port }) => port),
     )
@@ -47,7 +51,7 @@ export class ThreadMesh {
 
   /** Makes every thread check the shared state. */
   refresh(): void {
-    for (const thread of this.#threads.values()) thread.post({ kind: 'refresh' })
+    for (const { thread } of this.#threads.values()) thread.post({ kind: 'refresh' })
   }
 
   leave(number: number): void {

@@ -78,6 +78,8 @@ export interface ProtocolReference {
 
 export interface Wire {
   readonly thread: number
+  /** That of the node at its other end. The switch and the clients have none. */
+  readonly incarnation?: number | undefined
   readonly port: MessagePort
 }
 

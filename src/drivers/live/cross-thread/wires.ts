@@ -1,5 +1,5 @@
 /** A thread's message channels to the rest of the cluster. */
-import { receiveMessageOnPort, type MessagePort } from 'node:worker_threads'
+import { receiveMessageOnPort } from 'node:worker_threads'
 import { type Address, type NodeId, isClient } from '../../../core/model/identity.ts'
 import type { Message } from '../../../core/model/message.ts'
 import type { AddressBook } from './address-book.ts'
@@ -10,8 +10,10 @@ import {
   type InFlightMessage,
   type MessageBatch,
 } from './message-batch.ts'
+import { Ports } from './ports.ts'
 import type { Recorder } from './recorder.ts'
 import type { SharedState } from './shared-state.ts'
+import type { Wire } from './thread-message.ts'
 
 /** A received message. `stale`: sent by an incarnation that has ended; `returned`: the receiver was down. */
 export interface Arrival {
@@ -65,7 +67,7 @@ export const switchThread = -1
  */
 export class Wires {
   readonly #setup: WiresSetup
-  readonly #ports = new Map<number, MessagePort>()
+  readonly #ports: Ports
   readonly #outbox: Outgoing[][]
   readonly #messageCounts: number[]
   #inbox: InFlightMessage[] = []
@@ -78,17 +80,16 @@ export class Wires {
 
   constructor(setup: WiresSetup) {
     this.#setup = setup
+    this.#ports = new Ports(setup.shared)
     const { threadCount } = setup.addressBook
     this.#outbox = Array.from({ length: threadCount }, () => [])
     // Each incarnation starts from a count that no earlier one has reached.
     this.#messageCounts = Array.from({ length: threadCount }, () => (setup.incarnation - 1) * 2 ** 26)
   }
 
-  /** Accepts a port, initially or when the other thread has restarted. */
-  connect(thread: number, port: MessagePort): void {
-    this.#ports.get(thread)?.close()
-    this.#ports.set(thread, port)
-    port.on('message', (inFlight: InFlightMessage) => {
+  connect(wire: Wire): void {
+    this.#ports.connect(wire)
+    wire.port.on('message', (inFlight: InFlightMessage) => {
       this.#inbox.push(inFlight)
       this.#setup.wake()
     })
@@ -156,12 +157,11 @@ export class Wires {
   }
 
   close(): void {
-    for (const port of this.#ports.values()) port.close()
-    this.#ports.clear()
+    this.#ports.close()
   }
 
   #drainPorts(): void {
-    for (const port of this.#ports.values()) {
+    for (const port of this.#ports.all) {
       for (
         let received = receiveMessageOnPort(port);
         received !== undefined;
@@ -221,7 +221,7 @@ export class Wires {
       const id = this.#nextId(thread, direct.length)
       direct.forEach((message, i) => this.#emit(message, id + i * this.#idStep))
       const batch = this.#batch(thread, id, direct, isClientWire)
-      posts.push(() => this.#ports.get(thread)?.postMessage(batch))
+      posts.push(() => this.#ports.post(thread, batch))
     }
     if (others.length === 0) return
     const singles = others.map((message): SingleMessage => {
@@ -241,7 +241,7 @@ export class Wires {
   #postSingles(thread: number, singles: readonly SingleMessage[], posts: (() => void)[]): void {
     if (singles.length === 0) return
     const inFlight: InFlightMessage = { kind: 'messages', messages: singles }
-    posts.push(() => this.#ports.get(thread)?.postMessage(inFlight))
+    posts.push(() => this.#ports.post(thread, inFlight))
   }
 
   #batch(thread: number, id: number, messages: readonly Outgoing[], isClientWire: boolean): MessageBatch {

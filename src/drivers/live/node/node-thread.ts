@@ -60,7 +60,7 @@ export class NodeThread {
       case 'start':
         return this.#begin(command.startNs, command.wires)
       case 'connect':
-        return this.#wires?.connect(command.wire.thread, command.wire.port)
+        return this.#wires?.connect(command.wire)
       case 'administer':
         return this.#loop?.administer(command.command, command.move)
       case 'fire':
@@ -113,7 +113,7 @@ export class NodeThread {
       isKilled: () => shared.isKilled(node, incarnation),
       wake: () => this.#loop?.wake(),
     })
-    for (const { thread, port } of channels) wires.connect(thread, port)
+    for (const wire of channels) wires.connect(wire)
     const self = addressBook.nodeOf(node)
     const authenticator = keys === null ? standInAuthenticator(self, seed) : keyAuthenticator(keys)
     const context = {

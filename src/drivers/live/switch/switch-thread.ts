@@ -1,5 +1,4 @@
 /** The switch: the thread that relays messages on links between sites, and on links affected by a fault or an intervention. */
-import type { MessagePort } from 'node:worker_threads'
 import { required } from '../../../core/base/assert.ts'
 import { PriorityQueue } from '../../../core/base/priority-queue.ts'
 import { prng, type Prng } from '../../../core/base/prng.ts'
@@ -12,12 +11,13 @@ import type { MessageSnapshot } from '../../../core/driver/run-snapshot.ts'
 import type { DropReason } from '../../../core/trace/event.ts'
 import { AddressBook } from '../cross-thread/address-book.ts'
 import type { SingleMessage, InFlightMessage, MessageBatch } from '../cross-thread/message-batch.ts'
+import { Ports } from '../cross-thread/ports.ts'
 import { Recorder } from '../cross-thread/recorder.ts'
 import { RunAlarms } from '../cross-thread/run-alarm.ts'
 import { runClock } from '../cross-thread/run-clock.ts'
 import { SharedState } from '../cross-thread/shared-state.ts'
 import { SwitchInterventions, type QueuedMessage } from './switch-interventions.ts'
-import type { SwitchCommand, SwitchReport, ThreadData } from '../cross-thread/thread-message.ts'
+import type { SwitchCommand, SwitchReport, ThreadData, Wire } from '../cross-thread/thread-message.ts'
 import { siteLatenciesUs } from '../../../core/fault/site-links.ts'
 
 /**
@@ -32,7 +32,7 @@ export class SwitchThread {
   readonly #shared: SharedState
   readonly #network: Network<SingleMessage>
   readonly #random: Prng
-  readonly #ports = new Map<number, MessagePort>()
+  readonly #ports: Ports
   readonly #waiting = new PriorityQueue<QueuedMessage>(
     (a, b) => a.dueUs < b.dueUs || (a.dueUs === b.dueUs && a.order < b.order),
   )
@@ -50,6 +50,7 @@ export class SwitchThread {
     this.#report = report
     this.#addressBook = new AddressBook(data.nodes, data.clients)
     this.#shared = new SharedState(data.shared)
+    this.#ports = new Ports(this.#shared)
     this.#network = new Network(
       siteLatenciesUs(data.placement, this.#addressBook.nodes, this.#addressBook.clients),
     )
@@ -76,13 +77,13 @@ export class SwitchThread {
         const clock = runClock(command.startNs, halt)
         this.#recorder = new Recorder(this.#data.ring, clock, this.#data.recording)
         this.#refusals = new RunAlarms({ clock, halt })
-        for (const wire of command.wires) this.#connect(wire.thread, wire.port)
+        for (const wire of command.wires) this.#connect(wire)
         return
       }
       case 'refresh':
         return this.#runTurn(() => this.#refusals?.arm())
       case 'connect':
-        return this.#connect(command.wire.thread, command.wire.port)
+        return this.#connect(command.wire)
       case 'addRule':
         this.#network.add(command.id, command.rule)
         return this.#markLinks()
@@ -136,10 +137,9 @@ export class SwitchThread {
     this.#shared.setFaultyLinks(links, this.#addressBook)
   }
 
-  #connect(thread: number, port: MessagePort): void {
-    this.#ports.get(thread)?.close()
-    this.#ports.set(thread, port)
-    port.on('message', (inFlight: Exclude<InFlightMessage, MessageBatch>) => {
+  #connect(wire: Wire): void {
+    this.#ports.connect(wire)
+    wire.port.on('message', (inFlight: Exclude<InFlightMessage, MessageBatch>) => {
       if (inFlight.kind === 'messages')
         this.#runTurn(() => inFlight.messages.forEach((single) => this.#route(single)))
     })
@@ -184,7 +184,7 @@ export class SwitchThread {
     if (this.#network.isCut(single.from, single.to)) return this.#drop(single, 'cut')
     if (this.#network.holdIfClogged(single)) return
     const isDown = thread !== this.#addressBook.clientThread && !this.#shared.isUp(thread)
-    if (!isDown) return this.#post(thread, { kind: 'messages', messages: [single] })
+    if (!isDown) return this.#ports.post(thread, { kind: 'messages', messages: [single] })
     this.#drop(single, 'down')
     if (isClient(single.from)) this.#refuse(single)
   }
@@ -192,14 +192,10 @@ export class SwitchThread {
   /** Tells a client that the receiver of its request is down, which takes the latency between their sites. */
   #refuse(single: SingleMessage): void {
     const post = (): void =>
-      this.#post(this.#addressBook.clientThread, { kind: 'returned', messages: [single] })
+      this.#ports.post(this.#addressBook.clientThread, { kind: 'returned', messages: [single] })
     const latencyUs = this.#network.latencyUs(single.to, single.from)
     if (latencyUs === 0) post()
     else this.#refusals?.at(this.#nowUs + latencyUs, post)
-  }
-
-  #post(thread: number, inFlight: InFlightMessage): void {
-    this.#ports.get(thread)?.postMessage(inFlight)
   }
 
   #drop({ id, from, to }: SingleMessage, reason: DropReason): void {
@@ -210,7 +206,7 @@ export class SwitchThread {
   #takeOver({ id, from, to, message, as }: MessageSnapshot): SingleMessage {
     const receiver = required(this.#addressBook.threadOf(to), `${to} is there.`)
     const sender = required(this.#addressBook.threadOf(from), `${from} is there.`)
-    this.#post(receiver, { kind: 'skip', id })
+    this.#ports.post(receiver, { kind: 'skip', id })
     const incarnation = sender === this.#addressBook.clientThread ? 1 : this.#shared.incarnation(sender)
     const impersonation = as === undefined ? {} : { as }
     return { id, from, to, incarnation, text: JSON.stringify(message), isReplacement: true, ...impersonation }
