@@ -143,9 +143,9 @@ function writeInputs(folder: string, size: number): void {
     command(`run @/${name}.json -o @/${name}.faultline`)
   }
   command(`campaign leader-dies --each-fault --seeds ${4 * size} -o @/table.campaign`)
-  // The larger one has the 120 points that a figure can draw.
-  const losses = Array.from({ length: 4 * size }, (_, index) => index / 2).join()
-  const grid = `--grid nodes=3,5,7 --grid loss=${losses} --grid durationSeconds=5`
+  // The larger one has the 120 points that a figure can draw, and few enough lines with either axis.
+  const losses = Array.from({ length: 2 * size }, (_, index) => index / 2).join()
+  const grid = `--grid nodes=3,5 --grid workload.clients=3,4,5 --grid loss=${losses} --grid durationSeconds=5`
   command(`campaign leader-dies ${grid} --seeds 5 -o @/study.campaign`)
   writeEdnFile(join(folder, 'history.edn'), 10_000 * size)
   const submission = join(rootFolder, 'test/released/25fd7eaf/hand-ins/r-plus-w.handin')

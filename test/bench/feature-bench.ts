@@ -12,7 +12,7 @@ import { numberText, type Figure } from './figure.ts'
 import { withWindow, type Started } from './fresh-window.ts'
 import { secondsUntil } from './wait-in-page.ts'
 
-const featureMsMax = 300_000
+const featureMsMax = 120_000
 /** With it, only the first features are timed. */
 const featureCount = Number(process.env.FAULTLINE_BENCH_FIRST ?? Infinity)
 const quickSecondsMax = 1 / 3
@@ -87,7 +87,11 @@ function costsOf(
         Promise.resolve({ canceled: false, filePath: `${process.cwd()}/${process.hrtime.bigint()}` })
     })
     for (const [name, prepare, shows] of featuresOf(app, folder, size).slice(0, featureCount))
-      costs.set(name, await clickCost(app, await prepare(), shows))
+      try {
+        costs.set(name, await clickCost(app, await prepare(), shows))
+      } catch (error) {
+        throw new Error(`"${name}" did not finish at size ${size}.`, { cause: error })
+      }
     return costs
   }
   return withWindow(
