@@ -6,9 +6,8 @@ test(
   { tag: '@soak' },
   async ({ app }) => {
     await app.getByTestId('search').click()
-    const field = app.getByPlaceholder(t('start.find'))
-    await field.fill('three-phase partition splits')
-    await field.press('Enter')
+    await app.getByPlaceholder(t('start.find')).fill('three-phase partition splits')
+    await app.locator('[data-command="preset three-phase-commit-partition-splits"]').click()
     await expect(app.locator('[data-label=beyond]')).toBeVisible()
     const verdict = (await app.getByRole('radiogroup', { name: t('stage.faces') }).boundingBox())!
     const next = (await app.getByRole('button', { name: t('runs.export') }).boundingBox())!
