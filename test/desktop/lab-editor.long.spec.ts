@@ -107,177 +107,178 @@ class Teacher {
   }
 }
 
-test('A teacher makes a homework by solving its tasks once', async ({
-  openWindow,
-  desktop,
-  home,
-  program,
-}) => {
-  test.setTimeout(2 * test.info().timeout)
-  const { app, quit } = await openWindow()
-  await new Camera(app, desktop, 'en').frame(768, 1366)
-  const teacher = new Teacher(app)
-  const { bench } = teacher
-  const form = app.getByTestId('step-form')
-  const goal = (key: string): Locator => app.locator(`[data-goal="${key}"]`)
-  const title = 'Homework 3: replication and failover'
+test(
+  'A teacher makes a homework by solving its tasks once',
+  { tag: '@soak' },
+  async ({ openWindow, desktop, home, program }) => {
+    test.setTimeout(2 * test.info().timeout)
+    const { app, quit } = await openWindow()
+    await new Camera(app, desktop, 'en').frame(768, 1366)
+    const teacher = new Teacher(app)
+    const { bench } = teacher
+    const form = app.getByTestId('step-form')
+    const goal = (key: string): Locator => app.locator(`[data-goal="${key}"]`)
+    const title = 'Homework 3: replication and failover'
 
-  await bench.open('app.labs')
-  await bench.button('myLabs.new').click()
-  await app.getByLabel(t('labEditor.title')).fill(title)
-  await teacher.look('new')
+    await bench.open('app.labs')
+    await bench.button('myLabs.new').click()
+    await app.getByLabel(t('labEditor.title')).fill(title)
+    await teacher.look('new')
 
-  await teacher.ask('prediction', 'Is the write still there?')
-  await form.getByLabel(t('labEditor.option', { number: 1 }), { exact: true }).fill('Yes, always.')
-  await form
-    .getByLabel(t('labEditor.option', { number: 2 }), { exact: true })
-    .fill('Not if only the primary had it.')
-  await form.getByLabel(t('labEditor.isCorrect', { number: 2 })).check()
-  await teacher.look('prediction')
+    await teacher.ask('prediction', 'Is the write still there?')
+    await form.getByLabel(t('labEditor.option', { number: 1 }), { exact: true }).fill('Yes, always.')
+    await form
+      .getByLabel(t('labEditor.option', { number: 2 }), { exact: true })
+      .fill('Not if only the primary had it.')
+    await form.getByLabel(t('labEditor.isCorrect', { number: 2 })).check()
+    await teacher.look('prediction')
 
-  await teacher.start({ ...replicated, durationSeconds: 600 })
-  await bench.runFor(1)
-  await bench.chooseFromNodeMenu(await primaryOf(bench), 'faults.isolate')
-  await bench.runFor(2.5)
-  await bench.finish()
-  await teacher.addRun(title)
-  await teacher.write(
-    'Lose an acknowledged write\n\nWith one move, make the cluster lose a write that a client was told had succeeded.',
-  )
-  await expect(goal('lostWrites')).toBeVisible(untilTried)
-  await teacher.look('no-goal')
-  await teacher.click(goal('lostWrites').getByRole('checkbox'))
-  await teacher.expectWorking()
-  await teacher.look('moves')
+    await teacher.start({ ...replicated, durationSeconds: 600 })
+    await bench.runFor(1)
+    await bench.chooseFromNodeMenu(await primaryOf(bench), 'faults.isolate')
+    await bench.runFor(2.5)
+    await bench.finish()
+    await teacher.addRun(title)
+    await teacher.write(
+      'Lose an acknowledged write\n\nWith one move, make the cluster lose a write that a client was told had succeeded.',
+    )
+    await expect(goal('lostWrites')).toBeVisible(untilTried)
+    await teacher.look('no-goal')
+    await teacher.click(goal('lostWrites').getByRole('checkbox'))
+    await teacher.expectWorking()
+    await teacher.look('moves')
 
-  await teacher.ask('free-text', 'Which write did you lose?')
-  await form.getByLabel(t('labEditor.field.about')).selectOption({ index: 1 })
-  await teacher.look('written')
+    await teacher.ask('free-text', 'Which write did you lose?')
+    await form.getByLabel(t('labEditor.field.about')).selectOption({ index: 1 })
+    await teacher.look('written')
 
-  await teacher.simulate({
-    ...replicated,
-    config: { mode: 'semi-synchronous' },
-    durationSeconds: 6,
-    faults: [...replicated.faults, isolation],
-  })
-  await teacher.addRun(title)
-  await teacher.write('Safe, and under 60 ms')
-  await teacher.click(form.getByRole('radio', { name: t('labEditor.mode.settings') }))
-  const mode = app.locator('[data-setting="config.mode"]')
-  await teacher.click(mode.getByRole('checkbox'))
-  await mode.getByRole('combobox').last().selectOption('asynchronous')
-  teacher.clickCount += 2
-  await teacher.click(goal('latencyP50Ms').getByRole('checkbox'))
-  await goal('latencyP50Ms').getByRole('textbox').fill('60')
-  await expect(app.getByTestId('trial')).toHaveAttribute('data-state', 'no', untilTried)
-  await teacher.look('suggestion')
-  await teacher.click('labEditor.remedyButton.goal')
-  await teacher.expectWorking()
-  await teacher.look('settings')
+    await teacher.simulate({
+      ...replicated,
+      config: { mode: 'semi-synchronous' },
+      durationSeconds: 6,
+      faults: [...replicated.faults, isolation],
+    })
+    await teacher.addRun(title)
+    await teacher.write('Safe, and under 60 ms')
+    await teacher.click(form.getByRole('radio', { name: t('labEditor.mode.settings') }))
+    const mode = app.locator('[data-setting="config.mode"]')
+    await teacher.click(mode.getByRole('checkbox'))
+    await mode.getByRole('combobox').last().selectOption('asynchronous')
+    teacher.clickCount += 2
+    await teacher.click(goal('latencyP50Ms').getByRole('checkbox'))
+    await goal('latencyP50Ms').getByRole('textbox').fill('60')
+    await expect(app.getByTestId('trial')).toHaveAttribute('data-state', 'no', untilTried)
+    await teacher.look('suggestion')
+    await teacher.click('labEditor.remedyButton.goal')
+    await teacher.expectWorking()
+    await teacher.look('settings')
 
-  await teacher.ask('free-text', 'What do your settings cost?')
-  await form.getByLabel(t('labEditor.field.about')).selectOption({ index: 2 })
+    await teacher.ask('free-text', 'What do your settings cost?')
+    await form.getByLabel(t('labEditor.field.about')).selectOption({ index: 2 })
 
-  await expect(app.getByTestId('save-status')).toHaveText(t('labEditor.saved', { points: 13 }))
-  await app.evaluate(() => (location.hash = '#play=paxos-second'))
-  const board = app.getByTestId('play')
-  for (let step = 1; step <= 5; step++) {
-    await board.getByTestId('forward').or(board.locator('[data-choice]').first()).click()
-    if (await board.locator('[data-choice]').first().isVisible())
-      await board.locator('[data-choice]').first().click()
-    await expect(board).toHaveAttribute('aria-busy', 'false')
-  }
-  await teacher.look('board-before')
-  await board
-    .getByRole('button', { name: /^Switch/ })
-    .first()
-    .click()
-  teacher.clickCount = 0
-  await teacher.click('myLabs.add')
-  await teacher.look('dialog')
-  await teacher.addTo(title)
-  await teacher.write('Make Paxos choose two values. The proposers ignore what the acceptors have accepted.')
-  await teacher.expectWorking()
-  await teacher.look('board')
+    await expect(app.getByTestId('save-status')).toHaveText(t('labEditor.saved', { points: 13 }))
+    await app.evaluate(() => (location.hash = '#play=paxos-second'))
+    const board = app.getByTestId('play')
+    for (let step = 1; step <= 5; step++) {
+      await board.getByTestId('forward').or(board.locator('[data-choice]').first()).click()
+      if (await board.locator('[data-choice]').first().isVisible())
+        await board.locator('[data-choice]').first().click()
+      await expect(board).toHaveAttribute('aria-busy', 'false')
+    }
+    await teacher.look('board-before')
+    await board
+      .getByRole('button', { name: /^Switch/ })
+      .first()
+      .click()
+    teacher.clickCount = 0
+    await teacher.click('myLabs.add')
+    await teacher.look('dialog')
+    await teacher.addTo(title)
+    await teacher.write(
+      'Make Paxos choose two values. The proposers ignore what the acceptors have accepted.',
+    )
+    await teacher.expectWorking()
+    await teacher.look('board')
 
-  await teacher.ask(
-    'number',
-    'The smallest R\n\nWith \\(N = 5\\) and \\(W = 2\\), which is the smallest \\(R\\) that overlaps every write?',
-  )
-  await form.getByLabel(t('labEditor.correctNumber')).fill('4')
-  await expect(app.getByTestId('save-status')).toHaveText(t('labEditor.saved', { points: 19 }))
-  await teacher.look('number')
+    await teacher.ask(
+      'number',
+      'The smallest R\n\nWith \\(N = 5\\) and \\(W = 2\\), which is the smallest \\(R\\) that overlaps every write?',
+    )
+    await form.getByLabel(t('labEditor.correctNumber')).fill('4')
+    await expect(app.getByTestId('save-status')).toHaveText(t('labEditor.saved', { points: 19 }))
+    await teacher.look('number')
 
-  const steps = app.getByRole('navigation', { name: t('board.steps') }).getByRole('listitem')
-  await steps.nth(1).click()
-  await app.locator('[data-row=nothing]').getByRole('button').click()
-  await expect(bench.verdict).toHaveAttribute('data-final', 'true')
-  await teacher.look('row')
-  await bench.button('myLabs.backToEditor').click()
-  await bench.button('labEditor.try').click()
-  await expect(bench.button('myLabs.backToEditor')).toBeVisible(untilTried)
-  await teacher.look('tryout')
-  await bench.button('myLabs.backToEditor').click()
+    const steps = app.getByRole('navigation', { name: t('board.steps') }).getByRole('listitem')
+    await steps.nth(1).click()
+    await app.locator('[data-row=nothing]').getByRole('button').click()
+    await expect(bench.verdict).toHaveAttribute('data-final', 'true')
+    await teacher.look('row')
+    await bench.button('myLabs.backToEditor').click()
+    await bench.button('labEditor.try').click()
+    await expect(bench.button('myLabs.backToEditor')).toBeVisible(untilTried)
+    await teacher.look('tryout')
+    await bench.button('myLabs.backToEditor').click()
 
-  await request(app, 'settings.set', { language: 'zh-CN', theme: 'dark' })
-  await app.reload()
-  for (const index of [1, 3, 5]) {
-    await app.locator('.steps li').nth(index).click()
-    await expect(app.getByTestId('trial')).toHaveAttribute('data-state', 'yes', untilTried)
-    await teacher.look(`zh-${index + 1}`)
-  }
-  await request(app, 'settings.set', { language: 'en', theme: 'light' })
-  await app.reload()
-  const [handout, submission, returned] = ['homework.faultlab', 'ada.handin', 'returned.zip'].map((name) =>
-    join(home, name),
-  ) as [string, string, string]
-  await bench.button('handout.button').click()
-  await bench.button('handout.save').click()
-  await expect(() => desktop.dialog()).toPass(untilTried)
-  await desktop.save(handout)
-  await expect.poll(() => existsSync(handout)).toBe(true)
-  await app
-    .getByTestId('hand-out')
-    .getByRole('button', { name: t('handout.close'), exact: true })
-    .click()
-  await expect(app.getByTestId('hand-out')).toHaveCount(0)
-  await bench.button('labs.back').click()
-  await teacher.look('course')
-  const [mine] = await request(app, 'editor.list')
-  const puzzle = (await request(app, 'editor.open', mine!.id)).lab.steps[5] as BoardStep
-  await quit()
+    await request(app, 'settings.set', { language: 'zh-CN', theme: 'dark' })
+    await app.reload()
+    for (const index of [1, 3, 5]) {
+      await app.locator('.steps li').nth(index).click()
+      await expect(app.getByTestId('trial')).toHaveAttribute('data-state', 'yes', untilTried)
+      await teacher.look(`zh-${index + 1}`)
+    }
+    await request(app, 'settings.set', { language: 'en', theme: 'light' })
+    await app.reload()
+    const [handout, submission, returned] = ['homework.faultlab', 'ada.handin', 'returned.zip'].map((name) =>
+      join(home, name),
+    ) as [string, string, string]
+    await bench.button('handout.button').click()
+    await bench.button('handout.save').click()
+    await expect(() => desktop.dialog()).toPass(untilTried)
+    await desktop.save(handout)
+    await expect.poll(() => existsSync(handout)).toBe(true)
+    await app
+      .getByTestId('hand-out')
+      .getByRole('button', { name: t('handout.close'), exact: true })
+      .click()
+    await expect(app.getByTestId('hand-out')).toHaveCount(0)
+    await bench.button('labs.back').click()
+    await teacher.look('course')
+    const [mine] = await request(app, 'editor.list')
+    const puzzle = (await request(app, 'editor.open', mine!.id)).lab.steps[5] as BoardStep
+    await quit()
 
-  const aside = join(home, 'teacher')
-  renameSync(program.dataFolder, aside)
-  mkdirSync(program.dataFolder)
-  copyFileSync(join(aside, 'settings.json'), join(program.dataFolder, 'settings.json'))
-  handOver(home)
-  const student = await openWindow(handout)
-  await new Camera(student.app, desktop, 'en').frame(768, 1366)
-  await solve(student.app, puzzle.solution!)
-  await desktop.save(submission)
-  await student.quit()
-  renameSync(program.dataFolder, join(home, 'student'))
-  renameSync(aside, program.dataFolder)
+    const aside = join(home, 'teacher')
+    renameSync(program.dataFolder, aside)
+    mkdirSync(program.dataFolder)
+    copyFileSync(join(aside, 'settings.json'), join(program.dataFolder, 'settings.json'))
+    handOver(home)
+    const student = await openWindow(handout)
+    await new Camera(student.app, desktop, 'en').frame(768, 1366)
+    await solve(student.app, puzzle.solution!)
+    await desktop.save(submission)
+    await student.quit()
+    renameSync(program.dataFolder, join(home, 'student'))
+    renameSync(aside, program.dataFolder)
 
-  const { app: grader, drop } = await openWindow()
-  await drop([submission])
-  await expect(grader.getByTestId('total')).toContainText('13 + ? / 19', untilTried)
-  for (const index of [2, 4]) {
-    await grader.locator('[data-cell]').nth(index).click()
-    await grader.getByTestId('points').fill('3')
-    await grader.getByTestId('points').press('Enter')
-    await saveScreen(grader, `graded-${index + 1}`)
-    await grader.evaluate(() => void (location.hash = '#screen=labs'))
-    await new Workbench(grader).choose('labs.forTeachers', 'labs.grade')
-  }
-  await expect(grader.getByTestId('total')).toContainText('19 / 19')
-  await new Workbench(grader).button('class.return').click()
-  await grader.getByRole('dialog').locator('.primary').click()
-  await desktop.save(returned)
-  await expect(grader.getByRole('dialog')).toHaveCount(0)
-  expect(Object.keys(unzipSync(readFileSync(returned))).join()).toMatch(/Ada/i)
-})
+    const { app: grader, drop } = await openWindow()
+    await drop([submission])
+    await expect(grader.getByTestId('total')).toContainText('13 + ? / 19', untilTried)
+    for (const index of [2, 4]) {
+      await grader.locator('[data-cell]').nth(index).click()
+      await grader.getByTestId('points').fill('3')
+      await grader.getByTestId('points').press('Enter')
+      await saveScreen(grader, `graded-${index + 1}`)
+      await grader.evaluate(() => void (location.hash = '#screen=labs'))
+      await new Workbench(grader).choose('labs.forTeachers', 'labs.grade')
+    }
+    await expect(grader.getByTestId('total')).toContainText('19 / 19')
+    await new Workbench(grader).button('class.return').click()
+    await grader.getByRole('dialog').locator('.primary').click()
+    await desktop.save(returned)
+    await expect(grader.getByRole('dialog')).toHaveCount(0)
+    expect(Object.keys(unzipSync(readFileSync(returned))).join()).toMatch(/Ada/i)
+  },
+)
 
 test('A picture of 20 MB is pasted, the line is dragged, and a comparison and a state become questions', async ({
   openWindow,

@@ -108,7 +108,7 @@ class Screen {
 for (const language of languages)
   test(
     `problems with parts are made, handed out, answered, graded and returned, in ${language}`,
-    { tag: language === 'en' ? [] : ['@soak'] },
+    { tag: '@soak' },
     async ({ desktop, home, program, openWindow }) => {
       test.slow()
       const say = (en: string, zh: string): string => (language === 'en' ? en : zh)

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { newModelQuestion, withCheckedKeys } from '../../../../src/core/lab/editing/part-edits.ts'
 import { usePooledThreads } from '../../../pooled-threads.ts'
+import { breadth } from '../../../soak.ts'
 import { id, labWith, question, sizeTask, studentWith, teacherIn } from './corrected-class.ts'
 import { words } from './homework-lab.ts'
 
@@ -106,121 +107,124 @@ describe('earlier work keeps its key on the student’s screen', () => {
   })
 })
 
-describe.each(['better', 'regrade'] as const)('work on something that is gone (%s)', (choice) => {
-  test.each([
-    ['reads.edn', 'practice', 'legal', 2],
-    ['reads.edn', 'practice', 1, 0],
-    ['reads.edn', 'homework', 'legal', 2],
-    ['other.edn', 'practice', 'legal', 2],
-  ] as const)(
-    'a history that %s has replaced, in %s with the answer %s',
-    async (file, kind, answer, points) => {
+describe.each((['better', 'regrade', 'new'] as const).slice(0, breadth(2, 3)))(
+  'work on something that is gone (%s)',
+  (choice) => {
+    test.each([
+      ['reads.edn', 'practice', 'legal', 2],
+      ['reads.edn', 'practice', 1, 0],
+      ['reads.edn', 'homework', 'legal', 2],
+      ['other.edn', 'practice', 'legal', 2],
+    ] as const)(
+      'a history that %s has replaced, in %s with the answer %s',
+      async (file, kind, answer, points) => {
+        const teacher = await teacherIn()
+        teacher.edit(historyStep('reads.edn'))
+        writeFileSync(join(teacher.labFolder, 'reads.edn'), reading('1'))
+        const student = await studentWith(await teacher.handOut(kind))
+        await student.api['labs.answer'](id, 'h', answer)
+        teacher.edit(historyStep(file))
+        rmSync(join(teacher.labFolder, 'reads.edn'))
+        writeFileSync(join(teacher.labFolder, file), reading('nil'))
+        await student.open(await teacher.handOut('practice', { h: choice }))
+        expect([await student.screen(), await teacher.points(await student.submit())]).toEqual([
+          points,
+          { h: points },
+        ])
+      },
+    )
+
+    const [gone, kept] = [
+      { ...sizeTask(1), id: 'gone', points: 1 },
+      { ...sizeTask(1, 2), points: 1 },
+    ]
+
+    test.each([
+      ['practice', 3],
+      ['homework', 3],
+      ['practice', 1],
+    ] as const)('the baseline of a ratio, in %s with %d nodes', async (kind, nodes) => {
       const teacher = await teacherIn()
-      teacher.edit(historyStep('reads.edn'))
-      writeFileSync(join(teacher.labFolder, 'reads.edn'), reading('1'))
+      const checks = [{ kind: 'ratio', measure: 'nodes', min: 2 }]
+      teacher.edit(gone, { ...sizeTask(1), points: 4, against: 'gone', checks })
       const student = await studentWith(await teacher.handOut(kind))
-      await student.api['labs.answer'](id, 'h', answer)
-      teacher.edit(historyStep(file))
-      rmSync(join(teacher.labFolder, 'reads.edn'))
-      writeFileSync(join(teacher.labFolder, file), reading('nil'))
-      await student.open(await teacher.handOut('practice', { h: choice }))
+      await student.run({}, 'gone')
+      await student.run({ nodes })
+      teacher.edit({ ...sizeTask(5), points: 4 })
+      await student.open(await teacher.handOut(kind, { task: choice }))
+      const points = nodes === 3 && choice !== 'regrade' ? 4 : 0
       expect([await student.screen(), await teacher.points(await student.submit())]).toEqual([
         points,
-        { h: points },
+        { task: points },
       ])
-    },
-  )
-
-  const [gone, kept] = [
-    { ...sizeTask(1), id: 'gone', points: 1 },
-    { ...sizeTask(1, 2), points: 1 },
-  ]
-
-  test.each([
-    ['practice', 3],
-    ['homework', 3],
-    ['practice', 1],
-  ] as const)('the baseline of a ratio, in %s with %d nodes', async (kind, nodes) => {
-    const teacher = await teacherIn()
-    const checks = [{ kind: 'ratio', measure: 'nodes', min: 2 }]
-    teacher.edit(gone, { ...sizeTask(1), points: 4, against: 'gone', checks })
-    const student = await studentWith(await teacher.handOut(kind))
-    await student.run({}, 'gone')
-    await student.run({ nodes })
-    teacher.edit({ ...sizeTask(5), points: 4 })
-    await student.open(await teacher.handOut(kind, { task: choice }))
-    const points = nodes === 3 && choice !== 'regrade' ? 4 : 0
-    expect([await student.screen(), await teacher.points(await student.submit())]).toEqual([
-      points,
-      { task: points },
-    ])
-  })
-
-  test('the task that tested a prediction', async () => {
-    const teacher = await teacherIn()
-    const prediction = (key: string) => ({ ...question(key), kind: 'prediction' })
-    teacher.edit(prediction('red'), gone, kept)
-    const student = await studentWith(await teacher.handOut('practice'))
-    await student.choose('red')
-    await student.run({}, 'gone')
-    await student.run({})
-    teacher.edit(prediction('blue'), kept)
-    await student.open(await teacher.handOut('practice', { q: choice }))
-    expect([await student.screen(), await teacher.points(await student.submit())]).toEqual([
-      3,
-      { q: 2, task: 1 },
-    ])
-  })
-
-  test('the task of an observation', async () => {
-    const teacher = await teacherIn()
-    const figures = [{ label: words('Nodes'), value: { measure: 'nodes' } }]
-    const observation = (about: string) => ({
-      kind: 'observation',
-      id: 'o',
-      points: 2,
-      about,
-      question: words('Look.'),
-      hint: words('Look.'),
-      figures,
     })
-    teacher.edit(gone, kept, observation('gone'))
-    const student = await studentWith(await teacher.handOut('practice'))
-    await student.run({ nodes: 3 }, 'gone')
-    await student.api['labs.answer'](id, 'o', '3')
-    expect(await student.screen()).toBe(3)
-    teacher.edit(kept, observation('task'))
-    await student.open(await teacher.handOut('practice', { o: choice }))
-    expect([await student.screen(), await teacher.points(await student.submit())]).toEqual([
-      2,
-      { o: 2, task: 0 },
-    ])
-  })
 
-  test('the task of an estimate', async () => {
-    const teacher = await teacherIn()
-    const estimate = (task: string) => ({
-      kind: 'estimate',
-      id: 'e',
-      points: 2,
-      question: words('How many?'),
-      unit: words('nodes'),
-      fact: `${task}.nodes`,
+    test('the task that tested a prediction', async () => {
+      const teacher = await teacherIn()
+      const prediction = (key: string) => ({ ...question(key), kind: 'prediction' })
+      teacher.edit(prediction('red'), gone, kept)
+      const student = await studentWith(await teacher.handOut('practice'))
+      await student.choose('red')
+      await student.run({}, 'gone')
+      await student.run({})
+      teacher.edit(prediction('blue'), kept)
+      await student.open(await teacher.handOut('practice', { q: choice }))
+      expect([await student.screen(), await teacher.points(await student.submit())]).toEqual([
+        3,
+        { q: 2, task: 1 },
+      ])
     })
-    teacher.edit(estimate('gone'), gone, kept)
-    const student = await studentWith(await teacher.handOut('practice'))
-    await student.api['labs.answer'](id, 'e', 3)
-    await student.run({ nodes: 3 }, 'gone')
-    await student.run({})
-    expect(await student.screen()).toBe(4)
-    teacher.edit(estimate('task'), kept)
-    await student.open(await teacher.handOut('practice', { e: choice }))
-    expect([await student.screen(), await teacher.points(await student.submit())]).toEqual([
-      3,
-      { e: 2, task: 1 },
-    ])
-  })
-})
+
+    test('the task of an observation', async () => {
+      const teacher = await teacherIn()
+      const figures = [{ label: words('Nodes'), value: { measure: 'nodes' } }]
+      const observation = (about: string) => ({
+        kind: 'observation',
+        id: 'o',
+        points: 2,
+        about,
+        question: words('Look.'),
+        hint: words('Look.'),
+        figures,
+      })
+      teacher.edit(gone, kept, observation('gone'))
+      const student = await studentWith(await teacher.handOut('practice'))
+      await student.run({ nodes: 3 }, 'gone')
+      await student.api['labs.answer'](id, 'o', '3')
+      expect(await student.screen()).toBe(3)
+      teacher.edit(kept, observation('task'))
+      await student.open(await teacher.handOut('practice', { o: choice }))
+      expect([await student.screen(), await teacher.points(await student.submit())]).toEqual([
+        2,
+        { o: 2, task: 0 },
+      ])
+    })
+
+    test('the task of an estimate', async () => {
+      const teacher = await teacherIn()
+      const estimate = (task: string) => ({
+        kind: 'estimate',
+        id: 'e',
+        points: 2,
+        question: words('How many?'),
+        unit: words('nodes'),
+        fact: `${task}.nodes`,
+      })
+      teacher.edit(estimate('gone'), gone, kept)
+      const student = await studentWith(await teacher.handOut('practice'))
+      await student.api['labs.answer'](id, 'e', 3)
+      await student.run({ nodes: 3 }, 'gone')
+      await student.run({})
+      expect(await student.screen()).toBe(4)
+      teacher.edit(estimate('task'), kept)
+      await student.open(await teacher.handOut('practice', { e: choice }))
+      expect([await student.screen(), await teacher.points(await student.submit())]).toEqual([
+        3,
+        { e: 2, task: 1 },
+      ])
+    })
+  },
+)
 
 test.each(['practice', 'homework'] as const)(
   'a removed step is in a file for %s only if another needs it',
