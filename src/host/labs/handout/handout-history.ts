@@ -17,6 +17,7 @@ import { labFileName } from '../../presets/shipped-labs.ts'
 import { parseJson, readTextFile } from '../../user-json.ts'
 import { labOf } from '../files/lab-file.ts'
 import { bytesIn } from '../files/lab-folder.ts'
+import type { JsonObject } from '../files/lab-migration.ts'
 import { without, type LabJson } from './homework-file.ts'
 import { unpackedFiles } from './lab-package.ts'
 import { recordOf } from './lab-versions.ts'
@@ -61,16 +62,19 @@ function labOfVersion(version: HandoutHistory[number], lab: Lab, file: LabJson, 
       lab.steps.map(({ id }) => id),
     )
   if (isInOrder && format === lab.format && forms.length + files.length === 0) return lab
+  const known: readonly JsonObject[] = [...forms, ...file.steps]
   const specs = order
-    .flatMap((id) => [...forms, ...file.steps].find((step) => step['id'] === id) ?? [])
+    .flatMap((id) => known.filter((step) => step['id'] === id).slice(0, 1))
     // The run that a question opens is that of the step before it, which may have been left out.
     .map((step) => (step['kind'] === 'experiment' ? step : without(step, 'shows')))
   const own = unpackedFiles(files)
   const folder = { get: (name: string) => own.get(name) ?? bytesIn(labFolder, name) }
-  const earlier = { format, id: lab.id, title, steps: specs, ...(isHomework && { homework: true }) }
-  const { steps } = acceptingEarlierFigures(labOf(earlier, { presets: [], folder }))
+  const earlierFile = { format, id: lab.id, title, steps: specs, ...(isHomework && { homework: true }) }
+  const earlier = acceptingEarlierFigures(labOf(earlierFile, { presets: [], folder }))
   // The history of homework has only its tasks.
-  return isHomework ? steps.reduce(withStep, lab) : { ...lab, format, steps }
+  return isHomework
+    ? earlier.steps.reduce(withStep, lab)
+    : { ...lab, format: earlier.format, steps: earlier.steps }
 }
 
 function unlessInvalid<T>(read: () => T): T | null {
