@@ -1,5 +1,8 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { quantile, sortAscending } from './figure.ts'
+import { withWindow } from './fresh-window.ts'
+import { secondsUntil } from './wait-in-page.ts'
 
 const page = `<!doctype html><body style="margin: 0"><canvas width="1400" height="800"></canvas><script>
 const context = document.querySelector('canvas').getContext('2d')
@@ -25,4 +28,14 @@ export function writeBareWindow(folder: string): string {
   writeFileSync(join(folder, 'bare.html'), page)
   writeFileSync(join(folder, 'bare.cjs'), main)
   return join(folder, 'bare.cjs')
+}
+
+/** The median of three starts, since the first reads Electron from the disk and can take twice as long. */
+export async function bareStartSeconds(): Promise<number> {
+  const starts: number[] = []
+  while (starts.length < 3)
+    starts.push(
+      await withWindow(writeBareWindow, ({ page, startMs }) => secondsUntil(page, 'canvas', startMs)),
+    )
+  return quantile(sortAscending(starts), 0.5)
 }

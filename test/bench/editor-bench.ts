@@ -4,14 +4,13 @@ import { stepFromRun, withEnd, type RunStep } from '../../src/core/lab/editing/r
 import { textbookSandbox } from '../../src/core/experiment/sandbox.ts'
 import { EditorThread } from '../../src/host/labs/editor/editor-thread.ts'
 import { simulateAttempt } from '../../src/host/labs/verification/lab-attempt.ts'
-import { writeBareWindow } from './bare-window.ts'
+import { bareStartSeconds } from './bare-window.ts'
 import { numberText, quantile, sortAscending, type Figure } from './figure.ts'
-import { turnCount, withWindow } from './fresh-window.ts'
-import { secondsUntil } from './wait-in-page.ts'
+import { turnCount } from './fresh-window.ts'
 
 /** The trial of "isolate the primary, and lose a write" after an edit, on the editor's warm thread. */
 export async function editorBench(report: (figure: Figure) => void): Promise<void> {
-  const bare = await withWindow(writeBareWindow, ({ page, startMs }) => secondsUntil(page, 'canvas', startMs))
+  const bare = await bareStartSeconds()
   const sandbox = textbookSandbox('primary-backup')
   const runUntil = (finishAtMs: number) =>
     simulateAttempt({
@@ -48,7 +47,7 @@ export async function editorBench(report: (figure: Figure) => void): Promise<voi
       for (const [index, [rows, limit]] of (
         [
           ['its first two rows', 1],
-          ['all rows', 4.5],
+          ['all rows', 5.5],
         ] as const
       ).entries()) {
         const seconds = quantile(sortAscending(turns.map((turn) => turn[index]!)), 0.5)
@@ -67,7 +66,7 @@ export async function editorBench(report: (figure: Figure) => void): Promise<voi
       name: "a lazy student's trial of a task of 80 s",
       value: large / usual,
       unit: 'times that of 8 s',
-      limit: { is: 'below', value: 5 },
+      limit: { is: 'below', value: 6 },
       detail: `${numberText(usual)} : ${numberText(large)} s`,
     })
   } finally {

@@ -5,12 +5,11 @@ import { temporaryFolder } from '../../src/platform/node/folders.ts'
 import { rootFolder } from '../../src/platform/node/shipped.ts'
 import { inMainProcess, inspectArgument } from '../desktop/main-process.ts'
 import { handOver } from '../desktop/ordinary-user.ts'
-import { writeBareWindow } from './bare-window.ts'
+import { bareStartSeconds } from './bare-window.ts'
 import { clickCost, type ClickCost } from './click-cost.ts'
 import type { Feature } from './feature-actions.ts'
 import { numberText, type Figure } from './figure.ts'
 import { withWindow, type Started } from './fresh-window.ts'
-import { secondsUntil } from './wait-in-page.ts'
 
 const featureMsMax = 120_000
 /** With it, only the first features are timed. */
@@ -31,9 +30,7 @@ export interface FeatureSet {
 export async function featureBench(features: FeatureSet, report: (figure: Figure) => void): Promise<void> {
   const folder = temporaryFolder()
   try {
-    const bare = await withWindow(writeBareWindow, ({ page, startMs }) =>
-      secondsUntil(page, 'canvas', startMs),
-    )
+    const bare = await bareStartSeconds()
     const costs: Map<string, ClickCost>[] = []
     for (const size of [1, 10]) {
       const inputs = join(folder.path, String(size))

@@ -4,7 +4,7 @@ import { sandboxOf, textbookCluster } from '../../src/core/experiment/sandbox.ts
 import { runExperiment, saveAs } from '../../src/host/run/run-experiment.ts'
 import { temporaryFolder } from '../../src/platform/node/folders.ts'
 import { rootFolder } from '../../src/platform/node/shipped.ts'
-import { writeBareWindow } from './bare-window.ts'
+import { bareStartSeconds } from './bare-window.ts'
 import { numberText, quantile, sortAscending, type Figure } from './figure.ts'
 import { turnCount, withWindow, type Started } from './fresh-window.ts'
 import { secondsUntil, waitInPage } from './wait-in-page.ts'
@@ -27,17 +27,13 @@ export async function resultsBench(report: (figure: Figure) => void): Promise<vo
     for (let i = 0; i < runCount; i++)
       copyFileSync(i % orphanStride === 0 ? orphan : whole, join(runs, `run-${i}.faultline`))
   }
-  const starts: number[] = []
+  const start = await bareStartSeconds()
   const openings: (readonly number[])[] = []
   for (let turn = 0; turn < turnCount; turn++) {
-    starts.push(
-      await withWindow(writeBareWindow, ({ page, startMs }) => secondsUntil(page, 'canvas', startMs)),
-    )
     const twice = async (app: Started) => [await secondsToOpen(app), await secondsToOpen(await app.restart())]
     openings.push(await withWindow(() => rootFolder, twice, addRuns))
   }
   folder.remove()
-  const start = quantile(sortAscending(starts), 0.5)
   for (const [i, name] of ['Results with 2,000 runs that it has not seen', 'at the next start'].entries()) {
     const seconds = quantile(sortAscending(openings.map((pair) => pair[i]!)), 0.5)
     report({
